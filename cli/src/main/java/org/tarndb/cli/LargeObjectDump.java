@@ -19,16 +19,22 @@ final class LargeObjectDump {
     private static final int BLOCK_CHARS = 1 << 18;
     private static final int PAGE_BYTES = 2048;
 
-    /** The queries whose rows are statements. As for other objects, the owner grants every privilege. */
+    /** The queries whose rows are statements. The recursion puts each privilege after its grant option. */
     private static final String[] ATTRIBUTES = {"""
         SELECT format('ALTER LARGE OBJECT %s OWNER TO %I', oid, pg_get_userbyid(lomowner))
         FROM pg_largeobject_metadata WHERE lomowner <> 10 ORDER BY oid""", """
         SELECT format('REVOKE ALL ON LARGE OBJECT %s FROM %I', oid, pg_get_userbyid(lomowner))
         FROM pg_largeobject_metadata WHERE lomacl IS NOT NULL ORDER BY oid""", """
-        SELECT format('GRANT %s ON LARGE OBJECT %s TO %s%s', privilege_type, oid,
+        WITH RECURSIVE entry AS (SELECT oid, lomowner, a.* FROM pg_largeobject_metadata, aclexplode(lomacl) a),
+        chain AS (
+            SELECT * FROM entry WHERE grantor = lomowner
+            UNION SELECT e.* FROM chain c JOIN entry e ON c.is_grantable
+                AND e.oid = c.oid AND e.grantor = c.grantee AND e.privilege_type = c.privilege_type)
+        SELECT format(CASE grantor WHEN lomowner THEN '%2$s' ELSE 'SET ROLE %I; %s; RESET ROLE' END,
+            pg_get_userbyid(grantor), format('GRANT %s ON LARGE OBJECT %s TO %s%s', privilege_type, oid,
             CASE grantee WHEN 0 THEN 'PUBLIC' ELSE quote_ident(pg_get_userbyid(grantee)) END,
-            CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
-        FROM pg_largeobject_metadata, aclexplode(lomacl) WITH ORDINALITY ORDER BY oid, ordinality""", """
+            CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END))
+        FROM chain""", """
         SELECT format('COMMENT ON LARGE OBJECT %s IS %L', objoid, description)
         FROM pg_description WHERE classoid = 'pg_largeobject'::regclass ORDER BY objoid"""};
 

@@ -285,6 +285,48 @@ class DumpAndBackupTest {
         }
     }
 
+    @Test
+    void largeObjectOfAnotherServerDoesNotPassToRoleWithSameId() throws IOException, SQLException {
+        String other = createTwoServers("copy");
+        csv("CREATE ROLE payroll", path("a"));
+        csv("SELECT lo_create(1); ALTER LARGE OBJECT 1 OWNER TO payroll", path("a") + ";database=hr");
+        copyTree("a" + other, "b" + other);
+        try (Connection server = DriverManager.getConnection("jdbc:tarn:" + path("b"))) {
+            assertTrue(String.valueOf(server.getWarnings()).contains("refers to role \"payroll\""));
+        }
+    }
+
+    @Test
+    void revokeCascadesAfterDumpIsLoaded() {
+        csv("CREATE ROLE x; CREATE ROLE y; CREATE ROLE z; CREATE TABLE t (n int); SELECT lo_create(1)", path("a"));
+        List<String> privileges =
+                List.of("SELECT ON t", "UPDATE (n) ON t", "CREATE ON DATABASE tarn", "SELECT ON LARGE OBJECT 1");
+        // The grant to z precedes the grant option on which it finally depends.
+        csv(privileges.stream().map("""
+                GRANT %1$s TO x, y WITH GRANT OPTION;
+                SET ROLE y; GRANT %1$s TO z;
+                SET ROLE x; GRANT %1$s TO y WITH GRANT OPTION;
+                RESET ROLE; REVOKE %1$s FROM y;"""::formatted).collect(Collectors.joining()), path("a"));
+        csv(dump(new StringWriter(), path("a")), path("b"));
+        String held =
+                "SELECT has_table_privilege('z', 't', 'SELECT') a, has_column_privilege('z', 't', 'n', 'UPDATE') b,"
+                        + " has_database_privilege('z', 'tarn', 'CREATE') c, has_largeobject_privilege('z', 1, 'SELECT') d";
+        assertEquals("a,b,c,d\nt,t,t,t\n", csv(held, path("b")));
+        csv(privileges.stream().map("REVOKE %s FROM x CASCADE;"::formatted).collect(Collectors.joining()), path("b"));
+        assertEquals("a,b,c,d\nf,f,f,f\n", csv(held, path("b")));
+    }
+
+    @Test
+    void dumpLoadsIfGrantorCannotUseSchema() {
+        csv("""
+                CREATE ROLE x; CREATE ROLE y; CREATE TABLE t (n int); GRANT SELECT ON t TO x WITH GRANT OPTION;
+                SET ROLE x; GRANT SELECT ON t TO y; RESET ROLE; REVOKE USAGE ON SCHEMA public FROM PUBLIC""", path("a"));
+        ShellRun load = ShellRun.of(dump(new StringWriter(), path("a")) + "SELECT current_user;", path("b"));
+        assertEquals(0, load.exitCode());
+        assertTrue(load.err().contains("omitted the privilege SELECT"), load.err());
+        assertTrue(load.out().contains("tarn"), load.out());
+    }
+
     /** An outdated main database stands for a crash before the commit has reached it. */
     @Test
     void copyOfWholeServerCompletesInterruptedChangeOfRoles() throws IOException {

@@ -105,7 +105,13 @@ public final class DatabaseGroup {
                     // A restored server can issue an ID again, so the name must match too.
                     UserDef same = adopted.user(user.id());
                     boolean matches = same != null && (same.name().equals(user.name()) || isTemplateCopy);
-                    if (!matches && !adopted.dependentsOf(user.id()).isEmpty()) {
+                    // Large objects name their roles in rows, which are harmless only if no role can have the ID.
+                    boolean mayOwnLargeObjects =
+                            database.pipeline.confirmed().catalog().hasSchema(Catalog.PG_TOAST)
+                                    && (same != null || user.id() > newest.lastId());
+                    if (!matches
+                            && (mayOwnLargeObjects
+                                    || !adopted.dependentsOf(user.id()).isEmpty())) {
                         throw new TarnException(
                                         ErrorCode.OBJECT_NOT_IN_STATE,
                                         "database \"" + definition.name() + "\" refers to role \"" + user

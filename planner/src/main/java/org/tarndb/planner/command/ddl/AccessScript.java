@@ -11,9 +11,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
@@ -26,8 +28,18 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
 
-/** The statements that recreate users, owners and privileges. The owner becomes the grantor of every privilege. */
+/** The statements that recreate users, owners and privileges. */
 final class AccessScript {
+    /** Runs a GRANT as its grantor. As with pg_dump, that fails if the grantor can no longer use the schema. */
+    private static final String GRANT_AS = """
+            BEGIN
+                SET ROLE %s;
+                %s;
+                RESET ROLE;
+            EXCEPTION WHEN insufficient_privilege THEN
+                RAISE WARNING 'omitted the privilege %%: %%', %s, sqlerrm;
+            END""";
+
     private final Catalog catalog;
     private final List<String> statements = new ArrayList<>();
 
@@ -155,17 +167,34 @@ final class AccessScript {
         }
         addPrivileges(object, AccessControl.INITIAL.acl(address).withOwner(acl.owner()), acl);
         for (ObjectAddress column : catalog.access().columnsWithAcl(address.id())) {
-            for (Acl.Entry entry : catalog.access().acl(column).entries()) {
-                statements.add("GRANT " + entry.privilege() + " ("
-                        + quote(Objects.requireNonNull(catalog.nameOf(column))) + ") ON " + object + " TO "
-                        + name(entry.grantee()) + (entry.grantable() ? " WITH GRANT OPTION" : ""));
-            }
+            String target = " (" + quote(Objects.requireNonNull(catalog.nameOf(column))) + ") ON " + object;
+            addGrants(target, acl, catalog.access().acl(column).entries());
         }
     }
 
     private void addPrivileges(String object, Acl initial, Acl acl) {
-        addDifference(initial, acl, "REVOKE ", " ON " + object + " FROM ");
-        addDifference(acl, initial, "GRANT ", " ON " + object + " TO ");
+        Acl direct = new Acl(acl.owner(), Lists.filter(acl.entries(), entry -> entry.grantor() == acl.owner()), true);
+        addDifference(initial, direct, "REVOKE ", " ON " + object + " FROM ");
+        addDifference(direct, initial, "GRANT ", " ON " + object + " TO ");
+        addGrants(" ON " + object, direct, Lists.filter(acl.entries(), entry -> entry.grantor() != acl.owner()));
+    }
+
+    /** Adds each privilege after its grantor's grant option. The owner grants one that has outlived that option. */
+    private void addGrants(String target, Acl granted, List<Acl.Entry> entries) {
+        for (List<Acl.Entry> pending = new ArrayList<>(entries); !pending.isEmpty(); ) {
+            Acl known = granted;
+            Predicate<Acl.Entry> allowed = entry -> known.canGrant(entry.grantor(), entry.privilege());
+            Acl.Entry next = pending.stream().filter(allowed).findFirst().orElse(pending.get(0));
+            String grant = next.privilege() + target + " TO " + name(next.grantee())
+                    + (next.grantable() ? " WITH GRANT OPTION" : "");
+            statements.add(
+                    next.grantor() == known.owner() || !allowed.test(next)
+                            ? "GRANT " + grant
+                            : DdlScript.block(GRANT_AS.formatted(
+                                    name(next.grantor()), "GRANT " + grant, SqlPrinter.quoteLiteral(grant))));
+            pending.remove(next);
+            granted = known.grant(next);
+        }
     }
 
     private void addDefaults(DefaultPrivileges scope) {

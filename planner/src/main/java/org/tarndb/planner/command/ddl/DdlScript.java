@@ -302,7 +302,7 @@ public final class DdlScript {
         return sequences == null ? statement : block(ADD_CONSTRAINT.formatted(statement, statement));
     }
 
-    private static String block(String body) {
+    static String block(String body) {
         return "DO " + (body.contains("$$") ? quoteLiteral(body) : "$$" + body + "$$");
     }
 
