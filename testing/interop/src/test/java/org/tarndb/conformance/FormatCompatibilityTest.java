@@ -345,8 +345,8 @@ class FormatCompatibilityTest {
     private static List<String> run(Connection connection, Path script, String product) throws Exception {
         List<String> rows = new ArrayList<>();
         String text = Files.readString(script).replaceAll("(?s)/\\*" + product + "(.*?)\\*/", "$1");
-        // Release 0.1.0-5 accepted this row, which its script deletes again, although a stream omitted it.
-        text = text.replace("routed_high VALUES (1), (100)", "routed_high VALUES (100)");
+        // Release 0.1.0-5 accepted this insertion in the transaction that attaches its table, and omitted a row.
+        text = text.replaceFirst("(BEGIN;\\R)(INSERT INTO routed_high .*\\R)", "$2$1");
         for (String sql : text.replaceAll("(?s)/\\*.*?\\*/|--[^\\n]*", "").split(";\\R")) {
             if (!sql.isBlank()) {
                 rows.addAll(query(connection, sql));
