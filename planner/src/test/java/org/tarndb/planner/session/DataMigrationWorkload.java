@@ -339,8 +339,10 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
         int read = script.indexOf("$read(");
         if (read >= 0) {
             int end = script.indexOf(" | ", read) < 0 ? script.length() : script.indexOf(" | ", read);
+            String reader = pick(READS);
+            String value = script.substring(read + "$read(".length(), end - 1);
             script = script.substring(0, read)
-                    + pick(READS).replace("$e", script.substring(read + "$read(".length(), end - 1))
+                    + reader.replace("$e", reader.startsWith("DO '") ? value.replace("'", "''") : value)
                     + script.substring(end);
         }
         return List.of(
