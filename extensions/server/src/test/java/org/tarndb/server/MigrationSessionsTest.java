@@ -155,6 +155,14 @@ class MigrationSessionsTest {
                 "ALTER TABLE t ADD CHECK (created <= now()); UPDATE t SET updated = created",
                 "CREATE TABLE r (id int, at timestamptz); INSERT INTO r VALUES (1, now()), (2, now());"
                         + " UPDATE t SET updated = created, n = (SELECT min(id) FROM r)",
+                "UPDATE t SET updated = coalesce(updated, now()); ALTER TABLE t ALTER updated SET NOT NULL",
+                "INSERT INTO history VALUES (now()), (now() - interval '1 day'); UPDATE t SET updated = now() WHERE created <= now()",
+                "CREATE TABLE r (id int, at timestamptz DEFAULT now()); INSERT INTO r VALUES (1, now()), (2, now());"
+                        + " INSERT INTO r (id) VALUES (3), (4); INSERT INTO r SELECT 6, now();"
+                        + " INSERT INTO r SELECT i, now() FROM generate_series(7, 9) i;"
+                        + " UPDATE t SET updated = now() WHERE created <= now()",
+                "CREATE FUNCTION f(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN NULL; RETURN $1; END';"
+                        + " UPDATE t SET n = f(n), updated = now(); INSERT INTO history VALUES (now())",
                 "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
             })
     void usualClockAndSequenceStayOnline(String sql) throws SQLException {
@@ -256,6 +264,47 @@ class MigrationSessionsTest {
             server.run("INSERT INTO t VALUES (now())");
             TestServer.run(migration, "ALTER TABLE t ADD at timestamptz DEFAULT now()");
             TestServer.assertState("0A000", () -> TestServer.run(migration, "DELETE FROM t WHERE expires <= at"));
+        }
+    }
+
+    /** Either statement may be the one with the older time, and no repair evaluates it again. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DELETE FROM t WHERE has_expired(expires)",
+                "UPDATE t SET at = now() WHERE has_expired(expires)",
+                "UPDATE t SET n = CASE WHEN now() > '2030-01-01Z' THEN 1 END",
+                "UPDATE t SET n = coalesce(late, n) FROM (SELECT CASE WHEN now() > '2030-01-01Z' THEN 1 END AS late) s",
+                "INSERT INTO t SELECT at FROM (VALUES (timestamptz '2000-01-01Z'), ('2030-01-01Z')) v (at) WHERE at <= now()",
+                "INSERT INTO own SELECT at FROM (VALUES (timestamptz '2000-01-01Z'), ('2030-01-01Z')) v (at) WHERE at <= now()",
+                "INSERT INTO t SELECT generate_series('2020-01-01Z', now(), '1 year')",
+                "INSERT INTO own SELECT generate_series('2020-01-01Z', now(), '1 year')",
+                "INSERT INTO own VALUES (CASE WHEN now() > '2030-01-01Z' THEN now() END)",
+                "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION through_field(); UPDATE t SET n = 1",
+                "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION after_date(); UPDATE t SET n = 1"
+            })
+    void selectionsOnUnrelatedTablesNeedOneTime(String sql) throws SQLException {
+        String other = "DELETE FROM u WHERE expires <= now()";
+        for (List<String> pair : List.of(List.of(other, sql), List.of(sql, other))) {
+            try (TestServer server = new TestServer();
+                    Connection migration = server.connect("options=-c%20online_ddl=require%20-c%20online_dml=on")) {
+                server.run("""
+                        CREATE TABLE t AS SELECT now() AS expires, 0 AS n; CREATE TABLE u AS TABLE t; CREATE TABLE w ();
+                        CREATE TYPE moment AS (epoch numeric);
+                        CREATE FUNCTION has_expired(at timestamptz) RETURNS bool IMMUTABLE LANGUAGE plpgsql
+                        AS 'BEGIN NULL; RETURN at <= now(); END';
+                        CREATE FUNCTION through_field() RETURNS trigger LANGUAGE plpgsql AS 'DECLARE m moment; BEGIN
+                            m.epoch := extract(epoch FROM now()); NEW.n := sign(NEW.n - m.epoch); RETURN NEW; END';
+                        CREATE FUNCTION after_date() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                            IF now() > '2030-01-01Z' THEN NEW.n := NULL; END IF; RETURN NEW; END $$""");
+                TestServer.run(
+                        migration,
+                        "BEGIN; ALTER TABLE t ADD at timestamptz; CREATE TABLE own (at timestamptz);" + pair.get(0));
+                server.run("INSERT INTO w DEFAULT VALUES");
+                TestServer.assertState(
+                        "0A000",
+                        () -> TestServer.run(migration, "ALTER TABLE w ADD n int;" + pair.get(1) + "; COMMIT"));
+            }
         }
     }
 

@@ -51,6 +51,9 @@ public interface StoredTimes {
      */
     default void onTriggerDecision(TableDef table, boolean readsTime) {}
 
+    /** Reports that the latest read was in a function that is declared IMMUTABLE, where no analysis expects one. */
+    default void onHiddenRead() {}
+
     /**
      * Reports that one expression or statement of a trigger uses columns of its rows.
      *

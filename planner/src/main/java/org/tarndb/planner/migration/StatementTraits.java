@@ -40,7 +40,9 @@ public final class StatementTraits {
     final boolean isExplain;
     final boolean isShow;
     final boolean readsTable;
-    final boolean selectsOnConflict;
+
+    /** Whether it may select rows by any time that it reads. */
+    final boolean maySelectByTime;
 
     /** The table that it changes, and the same unless that is temporary. Null unless it is a data statement. */
     final @Nullable Long targetId;
@@ -86,7 +88,7 @@ public final class StatementTraits {
         targetId = target == null ? null : target.id();
         sharedTargetId = target == null || target.name().isTemporary() ? null : targetId;
         readsTable = !planned.sizes().isEmpty() || Lists.anyMatch(planned.sources(), TableDef.class::isInstance);
-        selectsOnConflict = planned.executable() instanceof TableModify plan && TimeUses.selectsOnConflict(plan);
+        maySelectByTime = readsTable || (planned.executable() instanceof TableModify plan && TimeUses.maySelect(plan));
         mayStore = !onlyReads && !(node instanceof DoBlock);
         isOutsideLog = node instanceof StartTransaction
                 || node instanceof Commit

@@ -22,9 +22,15 @@ import org.tarndb.planner.analyzer.query.TableLinks.Column;
 import org.tarndb.planner.analyzer.query.TableLinks.Reference;
 import org.tarndb.planner.analyzer.query.TableLinks.Term;
 import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.scan.FunctionScan;
+import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -67,6 +73,16 @@ final class TimeUses implements StoredTimes {
         private boolean onlyInserts;
         /** The position in the transaction. */
         private int index;
+
+        /** Returns whether nothing proves that its times are only stored. */
+        private boolean mayBeCompared() {
+            return isCompared || (isDirect && !isExplained);
+        }
+
+        /** Returns the number of ways in which it selects rows by time. A comparison can select rows too. */
+        private long countSelections() {
+            return time == null ? 0 : Math.max(isDirect ? selections : 0, mayBeCompared() ? 1 : 0);
+        }
     }
 
     private final Supplier<Catalog> catalog;
@@ -283,6 +299,14 @@ final class TimeUses implements StoredTimes {
     }
 
     @Override
+    public void onHiddenRead() {
+        Use use = stage != null ? stage : ordinary;
+        if (use != null) {
+            use.isCompared = true;
+        }
+    }
+
+    @Override
     public void onStored(TableDef table, int ordinal) {
         Use use = stage != null ? stage : ordinary;
         if (use != null && !storedIn(table, ordinal).contains(use)) {
@@ -432,7 +456,7 @@ final class TimeUses implements StoredTimes {
                 if (statement.planned().executable() instanceof TableModify plan) {
                     compareKeys(plan);
                 }
-                if (hasRead && ordinary != null && (statement.readsTable || statement.selectsOnConflict)) {
+                if (hasRead && ordinary != null && statement.maySelectByTime) {
                     ordinary.selections = Math.max(1, ordinary.selections);
                     ordinary.dependsOnRows = true;
                     for (TableDef table :
@@ -507,10 +531,35 @@ final class TimeUses implements StoredTimes {
         return use;
     }
 
-    /** Returns whether ON CONFLICT may decide by the time, which any column of the proposed row may hold. */
-    static boolean selectsOnConflict(TableModify plan) {
-        return RepairPlanner.conflictExpressions(plan)
-                .anyMatch(expr -> Exprs.mayDecideByTime(expr, ColumnRef.class::isInstance));
+    /** Returns whether a data statement that reads no table may select its rows by time. */
+    static boolean maySelect(TableModify plan) {
+        return selectsOnConflict(plan)
+                || maySelect(plan.operators())
+                || mayDecide(plan.actions().stream()
+                        .flatMap(action -> action.values().stream())
+                        .map(value -> value.value().source()));
+    }
+
+    private static boolean maySelect(@Nullable Plan node) {
+        if (node instanceof Project project) {
+            return mayDecide(project.expressions().stream().map(CompiledExpr::source)) || maySelect(project.input());
+        }
+        if (node instanceof ValuesScan values) {
+            return mayDecide(values.rows().stream().flatMap(List::stream).map(CompiledExpr::source));
+        }
+        if (node instanceof FunctionScan scan) {
+            return scan.arguments().stream().flatMap(List::stream).anyMatch(value -> Exprs.mayReadTime(value.source()));
+        }
+        return node != null;
+    }
+
+    private static boolean selectsOnConflict(TableModify plan) {
+        return mayDecide(RepairPlanner.conflictExpressions(plan));
+    }
+
+    /** Returns whether an expression may decide by the time, which any column of its input may hold. */
+    private static boolean mayDecide(Stream<Expr> expressions) {
+        return expressions.anyMatch(expr -> Exprs.mayDecideByTime(expr, ColumnRef.class::isInstance));
     }
 
     /** Records how a stage's own expressions apply the time to rows. */
@@ -522,7 +571,7 @@ final class TimeUses implements StoredTimes {
         }
         use.isExplained =
                 links.mayReadTime() || RepairPlanner.conflictExpressions(plan).anyMatch(Exprs::mayReadTime);
-        if (use.isExplained && selectsOnConflict(plan)) {
+        if (use.isExplained && (tableIds.isEmpty() ? maySelect(plan) : selectsOnConflict(plan))) {
             tableIds.add(rootId(plan.table()));
             use.selections = Math.max(1, use.selections);
         }
@@ -584,17 +633,12 @@ final class TimeUses implements StoredTimes {
     /** Returns whether the result may differ from one with a single time. */
     boolean areMixed(@Nullable Instant now) {
         List<Use> direct = Lists.filter(uses, use -> use.isDirect);
-        // A time that is compared after it has been stored can select rows too.
-        long selections = direct.stream().mapToLong(use -> use.selections).sum()
-                + uses.stream()
-                        .filter(use -> use.isCompared && use.time != null && use.selections == 0)
-                        .count();
+        long selections = uses.stream().mapToLong(Use::countSelections).sum();
         return Lists.anyMatch(
                         uses,
                         use -> isStale(use, now)
-                                && (use.isCompared
-                                        || (use.isDirect && !use.isExplained)
-                                        || (use.isDirect && use.selections > 0 && selections > 1)
+                                && (use.mayBeCompared()
+                                        || (use.countSelections() > 0 && selections > 1)
                                         || (use.isDirect && Lists.anyMatch(direct, other -> shareRows(use, other)))))
                 || stored.entrySet().stream()
                         .anyMatch(column -> isMixedInConstraint(column.getKey(), column.getValue(), now));

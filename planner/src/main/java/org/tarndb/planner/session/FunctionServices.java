@@ -293,6 +293,8 @@ class FunctionServices implements SessionServices {
         Instant now = Objects.requireNonNullElse(session.transaction().startTime(), statementTime);
         if (migration == null || !migration.tryRecordTime(now, triggerDepth() > 0)) {
             session.transaction().onUnloggedRead(now);
+        } else if (session.routines().isInImmutable()) {
+            migration.times().onHiddenRead();
         }
         return now;
     }

@@ -38,6 +38,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -123,6 +124,12 @@ final class RoutineCalls {
 
     int depth() {
         return running.size();
+    }
+
+    /** Returns whether a function that is declared IMMUTABLE is running. */
+    boolean isInImmutable() {
+        return !running.isEmpty()
+                && running.stream().anyMatch(routine -> routine.attributes().volatility() == Volatility.IMMUTABLE);
     }
 
     /** Checks the running procedures as if they returned, because their changes so far are about to be committed. */

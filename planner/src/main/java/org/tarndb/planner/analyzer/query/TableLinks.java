@@ -717,11 +717,9 @@ public final class TableLinks {
         boolean isOuter = used.stream().anyMatch(Column::isOuter);
         List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
         boolean readsTime = Exprs.mayReadTime(expr) || used.stream().anyMatch(Column::readsTime);
-        boolean readsRows = Lists.anyMatch(used, Column::readsRows);
         mayReadTime |= readsTime;
         // A value such as "expires - now()" classifies its row just as a condition does.
         selectsByTime |= readsTime
-                && readsRows
                 && Exprs.mayDecideByTime(
                         expr,
                         part -> (part instanceof ColumnRef || part instanceof CorrelationRef)
@@ -742,7 +740,7 @@ public final class TableLinks {
                 inputsOf(used),
                 isOuter,
                 isVolatile,
-                readsRows,
+                Lists.anyMatch(used, Column::readsRows),
                 false,
                 isUnique(expr, row),
                 readsTime);

@@ -120,6 +120,12 @@ final class Fragment {
             return wasField != (fieldIndex >= 0) || !declaration.equals(before);
         }
 
+        /** Returns whether this is a column of NEW or OLD, whose times are tracked by column. */
+        boolean isTriggerField() {
+            return fieldIndex >= 0
+                    && (variable.name().equals("new") || variable.name().equals("old"));
+        }
+
         boolean reads(ColumnDef column) {
             return fieldIndex < 0
                     ? declaration.type().kind() == TypeKind.ROW
@@ -307,13 +313,15 @@ final class Fragment {
     Parameters arguments(Frame frame) {
         Map<String, Variables.Table> tables = variables(frame).tables();
         reportReads(frame, false);
-        reportDecision(frame, true);
+        if (references.length > 0) {
+            reportDecision(frame, true);
+        }
         return withTables(arguments(frame, tables.size()), tables, frame);
     }
 
     private void reportDecision(Frame frame, boolean readsTime) {
         RoutineLanguage.TriggerData trigger = frame.call.trigger();
-        if (trigger != null && references.length > 0 && trigger.table() instanceof TableDef table) {
+        if (trigger != null && trigger.table() instanceof TableDef table) {
             frame.session().services().storedTimes().onTriggerDecision(table, readsTime);
         }
     }
@@ -443,7 +451,7 @@ final class Fragment {
     /** Returns whether a part of the expression may depend on a time that an earlier one has read. */
     private boolean mayHoldTime(Expr part) {
         return part instanceof ParameterRef variable
-                ? references[variable.index()].fieldIndex < 0
+                ? !references[variable.index()].isTriggerField()
                         || part.type().kind().isDateTime()
                 : part.type().equals(SqlType.BOOLEAN) || (part instanceof Call call && Exprs.isStoredCall(call));
     }
