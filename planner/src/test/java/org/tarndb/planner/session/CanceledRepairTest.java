@@ -36,7 +36,7 @@ class CanceledRepairTest {
         }
     }
 
-    /** Each repaired row reads the clock, so one cancel arrives after the last row of each stage. */
+    /** Under require, each poll reads the clock. One of them occurs while the repair releases 300 drawn values. */
     @Test
     void stageKeepsResultAndInputsTogether() {
         int canceled = 0;
@@ -47,20 +47,23 @@ class CanceledRepairTest {
             try (InMemoryDatabase db = new InMemoryDatabase(env, DatabaseOptions.defaults())) {
                 Client migration = db.connect();
                 Client writer = db.connect();
-                writer.run("CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t SELECT generate_series(1, 20)");
-                writer.run("CREATE TABLE u (id int PRIMARY KEY, at timestamptz)");
+                writer.run("CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t SELECT generate_series(1, 400)");
+                writer.run("CREATE TABLE u (id int PRIMARY KEY, at timestamptz); CREATE SEQUENCE s");
                 migration.run("SET online_ddl = require; BEGIN; ALTER TABLE u ADD n int");
-                migration.run("INSERT INTO u SELECT id, clock_timestamp(), id FROM t");
-                writer.run("INSERT INTO t VALUES (21), (22); DELETE FROM t WHERE id = 1; INSERT INTO u VALUES (0)");
+                migration.run("INSERT INTO u SELECT id, clock_timestamp(), nextval('s') FROM t");
+                writer.run(
+                        "INSERT INTO t VALUES (401), (402); DELETE FROM t WHERE id <= 300; INSERT INTO u VALUES (0)");
                 alarm.action = migration::cancel;
                 alarm.remaining = canceled;
                 String outcome = migration.outcome("DELETE FROM u WHERE id < 0");
                 hasRung = alarm.remaining < 0;
                 alarm.remaining = -1;
                 assertTrue(outcome.equals("0") || outcome.equals("error 57014"), outcome);
-                writer.run("INSERT INTO t VALUES (23)");
+                writer.run("INSERT INTO t VALUES (403)");
                 migration.run("COMMIT");
-                assertEquals("[[23, 22, 23]]", writer.outcome("SELECT count(*), count(DISTINCT n), max(n) FROM u"));
+                assertEquals("[[104, 103, 403]]", writer.outcome("SELECT count(*), count(DISTINCT n), max(id) FROM u"));
+                // A replay would hide a damaged stage, but it would draw new values.
+                assertEquals("[[400]]", writer.outcome("SELECT n FROM u WHERE id = 400"));
             }
         }
         assertTrue(canceled > 2);
