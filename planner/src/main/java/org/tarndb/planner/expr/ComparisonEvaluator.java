@@ -29,6 +29,12 @@ final class ComparisonEvaluator extends CompiledExpr {
     /** Smaller batches do not repay the computation of a range. */
     private static final int MIN_RANGE_ROWS = 16;
 
+    private record DecimalRange(
+            BigDecimal value, int scale, @Nullable ValueRange range) {}
+
+    /** The last result of {@link #selectedRange} for a decimal. A race only repeats the computation. */
+    private @Nullable DecimalRange latest;
+
     ComparisonEvaluator(Call call) {
         super(call);
         this.accepted = acceptedOrderings((Intrinsic) call.function());
@@ -70,20 +76,33 @@ final class ComparisonEvaluator extends CompiledExpr {
     @Override
     public int select(Batch input, EvaluationContext context, int[] selection) {
         CompiledExpr constant = input.size() < MIN_RANGE_ROWS ? null : constantOperand();
-        if (constant == null || !(otherThan(constant) instanceof ColumnRef.ColumnEvaluator column)) {
-            return super.select(input, context, selection);
-        }
-        ColumnVector vector = column.evaluate(input, context);
-        if (vector instanceof LongVector longs && constant.value(context) instanceof Long value) {
-            return accepted(new ValueRange(value, value), constant, true)
-                    .select(longs.values(), longs.nulls(), input, selection);
-        } else if (vector instanceof DecimalVector decimals && constant.value(context) instanceof BigDecimal value) {
-            ValueRange equal = ValueRange.ofDecimal(value, decimals.scale());
-            if (equal != null) {
-                return accepted(equal, constant, true).select(decimals.values(), decimals.nulls(), input, selection);
+        if (constant != null && otherThan(constant) instanceof ColumnRef.ColumnEvaluator column) {
+            ColumnVector vector = column.evaluate(input, context);
+            long[] values = vector.longs();
+            int scale = vector instanceof DecimalVector decimals ? decimals.scale() : 0;
+            ValueRange range = values == null ? null : selectedRange(constant, constant.value(context), scale);
+            if (values != null && range != null) {
+                return range.select(values, vector.nulls(), input, selection);
             }
         }
         return super.select(input, context, selection);
+    }
+
+    /** Returns the longs or unscaled decimals for which the comparison is TRUE, or null if they are unknown. */
+    private @Nullable ValueRange selectedRange(CompiledExpr constant, @Nullable Object value, int scale) {
+        if (value instanceof Long number && scale == 0) {
+            return accepted(new ValueRange(number, number), constant, true);
+        }
+        if (!(value instanceof BigDecimal decimal)) {
+            return null;
+        }
+        DecimalRange known = latest;
+        if (known == null || known.scale != scale || !known.value.equals(decimal)) {
+            ValueRange equal = ValueRange.ofDecimal(decimal, scale);
+            known = new DecimalRange(decimal, scale, equal == null ? null : accepted(equal, constant, true));
+            latest = known;
+        }
+        return known.range;
     }
 
     @Override

@@ -66,11 +66,13 @@ public abstract class CompiledExpr {
      * @return the number of matching rows
      */
     public int select(Batch input, EvaluationContext context, int[] selection) {
-        if (!(evaluate(input, context) instanceof BooleanVector truth)) {
-            return 0; // The condition is an untyped NULL.
-        }
-        boolean[] values = truth.values();
-        boolean[] nulls = truth.nulls();
+        // An untyped NULL has another vector.
+        return evaluate(input, context) instanceof BooleanVector truth
+                ? selectTrue(truth.values(), truth.nulls(), input, selection)
+                : 0;
+    }
+
+    private static int selectTrue(boolean[] values, boolean @Nullable [] nulls, Batch input, int[] selection) {
         int count = 0;
         for (int row = 0; row < input.size(); row++) {
             int position = input.position(row);
@@ -176,6 +178,18 @@ public abstract class CompiledExpr {
 
     /** Returns whether a client could observe that rows are evaluated ahead of need, or one column at a time. */
     public final boolean isOrderSensitive(EvaluationContext context) {
+        Sensitivity known = sensitivity();
+        return known == Sensitivity.ALWAYS
+                || (known == Sensitivity.IF_SEEDED
+                        && context.session().services().isSeeded());
+    }
+
+    /** See {@link Exprs#isVolatile}. */
+    public final boolean isVolatile() {
+        return sensitivity() != Sensitivity.NEVER;
+    }
+
+    private Sensitivity sensitivity() {
         Sensitivity known = sensitivity;
         if (known == null) {
             known = Exprs.contains(source, CompiledExpr::observesOrder)
@@ -183,9 +197,7 @@ public abstract class CompiledExpr {
                     : Exprs.isVolatile(source) ? Sensitivity.IF_SEEDED : Sensitivity.NEVER;
             sensitivity = known;
         }
-        return known == Sensitivity.ALWAYS
-                || (known == Sensitivity.IF_SEEDED
-                        && context.session().services().isSeeded());
+        return known;
     }
 
     private static boolean observesOrder(Expr node) {

@@ -189,6 +189,19 @@ public final class Batch {
         return result;
     }
 
+    /** Returns a view of the rows that are their own {@linkplain #firstEqualPositions first equal} ones. */
+    public Batch firstRows(int[] firsts) {
+        int[] kept = new int[size];
+        int count = 0;
+        for (int row = 0; row < size; row++) {
+            int position = position(row);
+            if (firsts[position] == position) {
+                kept[count++] = position;
+            }
+        }
+        return select(kept, count);
+    }
+
     /** Returns the boxed values of a selected row. */
     public @Nullable Object[] row(int row) {
         int position = position(row);

@@ -68,6 +68,13 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
         Arrays.fill(nulls, true);
     }
 
+    /** Returns the backing array of a vector of longs or unscaled decimals, and otherwise null. */
+    public final long @Nullable [] longs() {
+        return this instanceof LongVector longs
+                ? longs.values()
+                : this instanceof DecimalVector decimals ? decimals.values() : null;
+    }
+
     /** Returns the boxed value, or null for SQL NULL. */
     public final @Nullable Object get(int position) {
         return isNull(position) ? null : box(position);

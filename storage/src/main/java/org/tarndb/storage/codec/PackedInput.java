@@ -19,15 +19,20 @@ public final class PackedInput {
         return (int) getVarint();
     }
 
+    /** Decodes up to eight bytes without a loop. The JIT compiler copies this method into each read of a header. */
     long getVarint() {
-        byte first = bytes[position];
-        if (first >= 0) {
-            position++;
-            return first;
+        long word = position + Long.BYTES <= bytes.length ? (long) PackedInts.WORD.get(bytes, position) : -1;
+        long ends = ~word & 0x8080808080808080L;
+        if (ends == 0) {
+            long value = Varint.getLong(bytes, position);
+            position = Varint.end(bytes, position);
+            return value;
         }
-        long value = Varint.getLong(bytes, position);
-        position = Varint.end(bytes, position);
-        return value;
+        position += (Long.numberOfTrailingZeros(ends) >>> 3) + 1;
+        word &= ends ^ (ends - 1);
+        word = (word & 0x007F007F007F007FL) | ((word & 0x7F007F007F007F00L) >>> 1);
+        word = (word & 0x00003FFF00003FFFL) | ((word & 0x3FFF00003FFF0000L) >>> 2);
+        return (word & 0x0FFFFFFFL) | ((word >>> 32) << 28);
     }
 
     long getSigned() {

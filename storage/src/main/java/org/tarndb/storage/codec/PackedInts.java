@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * and all codes have the same number of bits, so any element can be read without the others. Immutable.
  */
 public final class PackedInts {
-    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** A longer code could span nine bytes, so it gets a whole word. */
     private static final int MAX_UNALIGNED_BITS = 56;
@@ -68,18 +68,23 @@ public final class PackedInts {
             int position = selection == null ? from : selection[from];
             target[position] = get(position + shift);
         } else if (selection != null) {
-            for (int i = from; i < to; i++) {
-                target[selection[i]] = get(selection[i] + shift);
-            }
-        } else if (step != 0 || factor != 1) {
-            for (int i = from; i < to; i++) {
-                target[i] = get(i + shift);
-            }
+            getSelected(shift, selection, from, to, target);
         } else {
-            long mask = mask();
-            for (int i = from, bit = (from + shift) * bits; i < to; i++, bit += bits) {
-                target[i] = base + ((long) WORD.get(bytes, offset + (bit >>> 3)) >>> (bit & 7) & mask);
-            }
+            getAdjacent(shift, from, to, target);
+        }
+    }
+
+    private void getSelected(int shift, int[] selection, int from, int to, long[] target) {
+        for (int i = from; i < to; i++) {
+            target[selection[i]] = get(selection[i] + shift);
+        }
+    }
+
+    private void getAdjacent(int shift, int from, int to, long[] target) {
+        long mask = mask();
+        long line = base + (from + shift) * step;
+        for (int i = from, bit = (from + shift) * bits; i < to; i++, bit += bits, line += step) {
+            target[i] = line + ((long) WORD.get(bytes, offset + (bit >>> 3)) >>> (bit & 7) & mask) * factor;
         }
     }
 

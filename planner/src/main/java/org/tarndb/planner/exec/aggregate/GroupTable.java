@@ -121,8 +121,7 @@ final class GroupTable implements AutoCloseable {
     /** Stores the group number of each row by vector position. Returns the rows whose group is in memory. */
     private Batch assignGroups(Batch batch, int[] groupOf) {
         int[] firsts = batch.firstEqualPositions(columns);
-        Batch keyRows =
-                (firsts == null ? batch : batch.filter(position -> firsts[position] == position)).project(columns);
+        Batch keyRows = (firsts == null ? batch : batch.firstRows(firsts)).project(columns);
         ColumnVector[] key = keyRows.columns();
         int before = keys.size();
         int row = 0;
@@ -141,8 +140,8 @@ final class GroupTable implements AutoCloseable {
         for (; row < keyRows.size(); row++) {
             groupOf[keyRows.position(row)] = keys.find(key, keyRows.position(row));
         }
-        for (row = 0; firsts != null && row < batch.size(); row++) {
-            groupOf[batch.position(row)] = groupOf[firsts[batch.position(row)]];
+        if (firsts != null) {
+            copyFromFirsts(batch, firsts, groupOf);
         }
         memory.add((keys.size() - before) * STATE_BYTES * states.size());
         if (overflow == null || isBounded) {
@@ -152,6 +151,13 @@ final class GroupTable implements AutoCloseable {
                 batch.filter(position -> groupOf[position] == KeyTable.ABSENT), position -> keys.hash(key, position));
         return batch.filter(position -> groupOf[position] != KeyTable.ABSENT);
     }
+
+    private static void copyFromFirsts(Batch batch, int[] firsts, int[] groupOf) {
+        for (int row = 0; row < batch.size(); row++) {
+            groupOf[batch.position(row)] = groupOf[firsts[batch.position(row)]];
+        }
+    }
+
     /**
      * Returns the next groups if there are enough in memory to fill a batch and their results can be computed column by
      * column, and otherwise null. No rows can be added afterward.

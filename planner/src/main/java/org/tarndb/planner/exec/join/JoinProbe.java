@@ -157,18 +157,10 @@ final class JoinProbe implements Operator {
                 || (kind.outputsRight() && (kind != JoinKind.INNER || !table.isUnique()))) {
             return null;
         }
-        int[] selection = new int[batch.size()];
-        int count = 0;
-        int keepsMatches = kind.emitsUnmatchedLeft() ? 0 : 1;
-        for (int row = 0; row < selection.length; row++) {
-            int position = batch.position(row);
-            selection[count] = position;
-            count += (firstRows[position] >>> (Integer.SIZE - 1)) ^ keepsMatches; // NONE is negative.
-        }
-        Batch kept = batch.select(selection, count);
-        if (!kind.outputsRight() || count == 0) {
+        Batch kept = selectByCandidate(batch, kind.emitsUnmatchedLeft() ? 0 : 1);
+        if (!kind.outputsRight() || kept.size() == 0) {
             return kept;
-        } else if (count < batch.positions() / 2) {
+        } else if (kept.size() < batch.positions() / 2) {
             return null;
         }
         int width = join.leftTypes().size();
@@ -178,6 +170,18 @@ final class JoinProbe implements Operator {
             columns[width + c] = stored[c].gather(firstRows, kept);
         }
         return kept.withColumns(columns);
+    }
+
+    /** Returns the rows that have a candidate if {@code keepsMatches} is 1, and the others if it is 0. */
+    private Batch selectByCandidate(Batch batch, int keepsMatches) {
+        int[] selection = new int[batch.size()];
+        int count = 0;
+        for (int row = 0; row < selection.length; row++) {
+            int position = batch.position(row);
+            selection[count] = position;
+            count += (firstRows[position] >>> (Integer.SIZE - 1)) ^ keepsMatches; // NONE is negative.
+        }
+        return batch.select(selection, count);
     }
 
     private boolean startNextPass() {
@@ -267,12 +271,9 @@ final class JoinProbe implements Operator {
             gather(current, matched, true, columns);
             matched = expressions.filter(matched, condition);
         }
-        for (int row = 0; row < matched.size(); row++) {
-            int pair = matched.position(row);
-            leftMatched.values()[pairLeft[pair]] = true;
-            if (kind.preservesRight()) {
-                rightMatched[pairRight[pair]] = true;
-            }
+        setFlags(leftMatched.values(), pairLeft, matched);
+        if (kind.preservesRight()) {
+            setFlags(rightMatched, pairRight, matched);
         }
         if (!kind.outputsRight()) {
             return null;
@@ -282,6 +283,12 @@ final class JoinProbe implements Operator {
         }
         gather(current, matched, false, columns);
         return matched;
+    }
+
+    private static void setFlags(boolean[] flags, int[] rowOfPair, Batch matched) {
+        for (int row = 0; row < matched.size(); row++) {
+            flags[rowOfPair[matched.position(row)]] = true;
+        }
     }
 
     /** Returns the matching pairs and the left rows that have had no match, in the order of the left input. */

@@ -2,11 +2,8 @@ package org.tarndb.planner.exec.scan;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DecimalVector;
-import org.tarndb.planner.vector.DoubleVector;
-import org.tarndb.planner.vector.LongVector;
 import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.codec.ColumnGroup;
 import org.tarndb.storage.codec.PackedInts;
@@ -57,16 +54,18 @@ final class ColumnDecoder {
             return RowDecoder.decodePseudocolumn(column, selected, layout, position -> whole[position]);
         }
         SqlType type = layout.type(column);
-        if (isUnscaled(type)) {
-            DecimalVector decimals = new DecimalVector(selected.positions(), type.scale());
-            if (!hasNaN(fill(decimals, column, selected).values(), selected)) {
-                return decimals;
-            }
+        ColumnVector vector = isUnscaled(type)
+                ? new DecimalVector(selected.positions(), type.scale())
+                : ColumnVector.of(type.representation(), selected.positions());
+        fill(vector, column, selected);
+        if (vector instanceof DecimalVector decimals && hasNaN(decimals.values(), selected)) {
+            vector = new ObjectVector(selected.positions());
+            fill(vector, column, selected);
         }
-        return fill(ColumnVector.of(type.representation(), selected.positions()), column, selected);
+        return vector;
     }
 
-    private static boolean isUnscaled(SqlType type) {
+    static boolean isUnscaled(SqlType type) {
         return type.kind() == TypeKind.DECIMAL && type.width() == Long.BYTES;
     }
 
@@ -78,27 +77,37 @@ final class ColumnDecoder {
         return found;
     }
 
-    private <V extends ColumnVector> V fill(V target, int column, Batch selected) {
+    private void fill(ColumnVector target, int column, Batch selected) {
         objects = target instanceof ObjectVector vector ? new DictionaryDecoder(vector, selected.size()) : null;
+        StretchReader reader = objects != null ? objects : StretchReader.ofPrimitives(target);
         split(selected);
-        for (int i = 0, from = 0; i < rows.stretchCount() && from < inStretches.size(); i++) {
-            RowBatch.Stretch stretch = rows.stretch(i);
-            int to = inStretches.countBefore(stretch.end(), from);
-            if (from < to && !readStretch(target, column, stretch, inStretches, from, to)) {
-                readRows(target, column, inStretches, from, to);
-            }
-            from = to;
-        }
-        for (int n = 0; n < singles.size(); n++) {
-            RowBatch.Stretch single = rows.single(singles.position(n));
-            if (single == null || !readStretch(target, column, single, singles, n, n + 1)) {
-                readRows(target, column, singles, n, n + 1);
-            }
+        readStretches(target, reader, column);
+        if (singles.size() > 0) {
+            readSingles(target, reader, column);
         }
         if (objects != null) {
             objects.finish();
         }
-        return target;
+    }
+
+    private void readStretches(ColumnVector target, StretchReader reader, int column) {
+        for (int i = 0, from = 0; i < rows.stretchCount() && from < inStretches.size(); i++) {
+            RowBatch.Stretch stretch = rows.stretch(i);
+            int to = inStretches.countBefore(stretch.end(), from);
+            if (from < to && !readStretch(target, reader, column, stretch, inStretches, from, to)) {
+                readRows(target, column, inStretches, from, to);
+            }
+            from = to;
+        }
+    }
+
+    private void readSingles(ColumnVector target, StretchReader reader, int column) {
+        for (int n = 0; n < singles.size(); n++) {
+            RowBatch.Stretch single = rows.single(singles.position(n));
+            if (single == null || !readStretch(target, reader, column, single, singles, n, n + 1)) {
+                readRows(target, column, singles, n, n + 1);
+            }
+        }
     }
 
     private void split(Batch selected) {
@@ -135,19 +144,13 @@ final class ColumnDecoder {
         for (int n = from; n < to; n++) {
             int position = selected.position(n);
             byte[] row = rows.row(position);
-            long[] longs = RowLayout.schemaId(row) == layout.schemaId() ? longsOf(target) : null;
+            long[] longs = RowLayout.schemaId(row) == layout.schemaId() ? target.longs() : null;
             if (longs != null && !layout.isNull(row, column)) {
                 longs[position] = layout.getLong(row, column);
             } else {
                 set(target, position, layout.get(row, column));
             }
         }
-    }
-
-    private static long @Nullable [] longsOf(ColumnVector vector) {
-        return vector instanceof LongVector longs
-                ? longs.values()
-                : vector instanceof DecimalVector decimals ? decimals.values() : null;
     }
 
     private void set(ColumnVector target, int position, @Nullable Object value) {
@@ -162,7 +165,13 @@ final class ColumnDecoder {
 
     /** Returns false, and writes at most NULLs, if the rows must be reassembled instead. */
     private boolean readStretch(
-            ColumnVector target, int column, RowBatch.Stretch stretch, Batch selected, int from, int to) {
+            ColumnVector target,
+            StretchReader reader,
+            int column,
+            RowBatch.Stretch stretch,
+            Batch selected,
+            int from,
+            int to) {
         StoredSchema schema = schemaOf(stretch.group);
         if (schema == null) {
             return false;
@@ -175,44 +184,20 @@ final class ColumnDecoder {
             return true;
         }
         PackedInts states = stretch.group.states(stored);
-        for (int n = from; states != null && n < to; n++) {
-            long state = states.get(selected.position(n) + stretch.shift);
+        return (states == null || readNulls(target, states, stretch.shift, selected, from, to))
+                && reader.read(stretch, stored, schema.type(stored), selected, from, to);
+    }
+
+    /** Returns false if a value is stored outside its row. */
+    private static boolean readNulls(
+            ColumnVector target, PackedInts states, int shift, Batch selected, int from, int to) {
+        for (int n = from; n < to; n++) {
+            long state = states.get(selected.position(n) + shift);
             if (state == ColumnGroup.NULL) {
                 target.setNull(selected.position(n));
             } else if (state == ColumnGroup.REFERENCE) {
                 return false;
             }
-        }
-        PackedInts numbers = stretch.group.numbers(stored);
-        SqlType type = schema.type(stored);
-        if (numbers != null) {
-            return readNumbers(target, numbers, type, stretch.shift, selected, from, to);
-        } else if (objects != null) {
-            objects.read(stretch.group.strings(stored), type, stretch.shift, selected, from, to);
-            return true;
-        }
-        return false;
-    }
-
-    private static boolean readNumbers(
-            ColumnVector target, PackedInts numbers, SqlType type, int shift, Batch selected, int from, int to) {
-        if (target instanceof LongVector longs) {
-            numbers.get(shift, selected.selection(), from, to, longs.values());
-        } else if (target instanceof DecimalVector decimals && isUnscaled(type) && type.scale() == decimals.scale()) {
-            numbers.get(shift, selected.selection(), from, to, decimals.values());
-        } else if (target instanceof DoubleVector doubles) {
-            boolean isReal = type.kind() == TypeKind.REAL;
-            for (int n = from; n < to; n++) {
-                long bits = numbers.get(selected.position(n) + shift);
-                doubles.values()[selected.position(n)] =
-                        isReal ? Float.intBitsToFloat((int) bits) : Double.longBitsToDouble(bits);
-            }
-        } else if (target instanceof BooleanVector booleans) {
-            for (int n = from; n < to; n++) {
-                booleans.values()[selected.position(n)] = numbers.get(selected.position(n) + shift) != 0;
-            }
-        } else {
-            return false;
         }
         return true;
     }

@@ -7,13 +7,14 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.codec.PackedStrings;
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.type.SqlType;
 
 /**
  * The writer of an {@link ObjectVector} from the dictionaries of blocks. It decodes each entry once, and gives the
  * vector {@linkplain ObjectVector#setCodes codes} if its values are few distinct strings. Not thread-safe.
  */
-final class DictionaryDecoder {
+final class DictionaryDecoder implements StretchReader {
     private static final int MAX_CODES = 100;
 
     /** Fewer rows do not repay the search for codes. */
@@ -47,8 +48,17 @@ final class DictionaryDecoder {
         this.codes = new byte[target.values().length];
     }
 
+    @Override
+    public boolean read(RowBatch.Stretch stretch, int stored, SqlType type, Batch selected, int from, int to) {
+        if (stretch.group.numbers(stored) != null) {
+            return false;
+        }
+        read(stretch.group.strings(stored), type, stretch.shift, selected, from, to);
+        return true;
+    }
+
     /** Sets the selected positions that are not NULL to the elements at those positions plus a shift. */
-    void read(PackedStrings strings, SqlType type, int shift, Batch selected, int from, int to) {
+    private void read(PackedStrings strings, SqlType type, int shift, Batch selected, int from, int to) {
         @Nullable Object[] values = target.values();
         Entries entries = strings.dictionarySize() == 0
                 ? null

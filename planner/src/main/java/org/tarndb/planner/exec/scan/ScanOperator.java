@@ -13,7 +13,6 @@ import org.tarndb.planner.exec.Morsel;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.ValueRange;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -242,7 +241,7 @@ final class ScanOperator implements Operator {
         List<ColumnRanges.Range> required = new ArrayList<>();
         for (int i = 0; i < conditions.size(); i++) {
             CompiledExpr condition = conditions.get(i);
-            boolean isHarmless = !condition.canFail() && !Exprs.isVolatile(condition.source());
+            boolean isHarmless = !condition.canFail() && !condition.isVolatile();
             ValueRange range = isHarmless || i < reachedConditions ? condition.summaryRange(context) : null;
             if (range != null) {
                 required.add(new ColumnRanges.Range(condition.inputColumns().get(0), range.min(), range.max()));
@@ -283,11 +282,15 @@ final class ScanOperator implements Operator {
     /** Applies a condition. One that reads a column with few distinct values is evaluated once for each of them. */
     private Batch filter(Batch batch, CompiledExpr condition) {
         List<Integer> inputs = condition.inputColumns();
-        int[] firsts = inputs.size() == 1 ? batch.firstEqualPositions(new int[] {inputs.get(0)}) : null;
-        if (firsts == null || Exprs.isVolatile(condition.source())) {
-            return memory.filter(batch, condition);
-        }
-        Batch accepted = memory.filter(batch.filter(position -> firsts[position] == position), condition);
+        int[] firsts = inputs.size() == 1 && !condition.isVolatile()
+                ? batch.firstEqualPositions(new int[] {inputs.get(0)})
+                : null;
+        Batch accepted = memory.filter(firsts == null ? batch : batch.firstRows(firsts), condition);
+        return firsts == null ? accepted : withEqualRows(batch, firsts, accepted);
+    }
+
+    /** Returns the rows of a batch whose first equal row has been accepted. */
+    private static Batch withEqualRows(Batch batch, int[] firsts, Batch accepted) {
         byte[] isAccepted = new byte[batch.positions()];
         for (int row = 0; row < accepted.size(); row++) {
             isAccepted[accepted.position(row)] = 1;
