@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -229,6 +231,20 @@ class ColumnarScanTest {
 
     private String explain(String filter) throws SQLException {
         return run("EXPLAIN ANALYZE SELECT sum(id) FROM events WHERE " + filter).toString();
+    }
+
+    @Test
+    void comparesDecimalsWithTheCurrentParameter() throws SQLException {
+        createEvents();
+        try (PreparedStatement query = connection.prepareStatement("SELECT count(*) FROM events WHERE amount <= ?")) {
+            for (int bound = 100; bound <= 1000; bound += 100) {
+                query.setBigDecimal(1, BigDecimal.valueOf(bound));
+                try (ResultSet result = query.executeQuery()) {
+                    assertTrue(result.next());
+                    assertEquals(8 * bound, result.getInt(1));
+                }
+            }
+        }
     }
 
     @Test

@@ -87,6 +87,18 @@ class ColumnBlockTest {
         }
     }
 
+    @Test
+    void readsVarintsOfEveryLengthUpToTheEndOfAnArray() {
+        PackedOutput out = new PackedOutput();
+        for (int bits = 0; bits < Long.SIZE; bits++) {
+            out.putVarint(-1L >>> bits);
+        }
+        PackedInput in = new PackedInput(Arrays.copyOf(out.bytes(), out.length()), 0);
+        for (int bits = 0; bits < Long.SIZE; bits++) {
+            assertEquals((int) (-1L >>> bits), in.getInt());
+        }
+    }
+
     /** Mixes rows of several schemas with tombstones, rows of an unknown schema, and rows with a changed byte. */
     @ParameterizedTest
     @MethodSource("seeds")
