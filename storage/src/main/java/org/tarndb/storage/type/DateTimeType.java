@@ -56,19 +56,18 @@ final class DateTimeType extends LongType {
         if (!(kind() == TypeKind.DATE ? DateTimes.isFiniteDate(number) : DateTimes.isFinite(number))) {
             return number < 0 ? "-infinity" : "infinity";
         }
+        if (style.dateFormat() == DateFormat.ISO) {
+            return formatIso(number, zone);
+        }
         if (kind() == TypeKind.DATE) {
             return formatDate(LocalDate.ofEpochDay(number), "", style);
         }
         long local = dependsOnZone() ? DateTimes.toLocal(number, zone) : number;
         String time = " " + DateTimes.formatTime(Math.floorMod(local, MICROS_PER_DAY));
         LocalDate date = LocalDate.ofEpochDay(DateTimes.timestampToDate(local));
-        String offset = !dependsOnZone()
-                ? ""
-                : style.dateFormat() == DateFormat.ISO
-                        ? formatOffset(local - number)
-                        : " "
-                                + TimeZones.abbreviation(
-                                        DateTimes.toInstant(number).atZone(zone));
+        String offset = dependsOnZone()
+                ? " " + TimeZones.abbreviation(DateTimes.toInstant(number).atZone(zone))
+                : "";
         if (style.dateFormat() != DateFormat.POSTGRES) {
             return formatDate(date, time + offset, style);
         }
@@ -79,12 +78,25 @@ final class DateTimeType extends LongType {
                 + time + " " + year(date) + offset + era(date);
     }
 
+    private String formatIso(long number, ZoneId zone) {
+        long local = dependsOnZone() ? DateTimes.toLocal(number, zone) : number;
+        LocalDate date = LocalDate.ofEpochDay(kind() == TypeKind.DATE ? number : DateTimes.timestampToDate(local));
+        DateTimeText text = new DateTimeText().date(date);
+        if (kind() != TypeKind.DATE) {
+            text.add(' ').time(Math.floorMod(local, MICROS_PER_DAY));
+        }
+        if (dependsOnZone()) {
+            text.offset(local - number);
+        }
+        return text.toString().concat(era(date));
+    }
+
     private static String formatDate(LocalDate date, String time, TextStyle style) {
         String month = DateTimes.pad(date.getMonthValue(), 2);
         String day = DateTimes.pad(date.getDayOfMonth(), 2);
         boolean dayFirst = style.dateOrder() == DateOrder.DMY;
         String text = switch (style.dateFormat()) {
-            case ISO -> year(date) + "-" + month + "-" + day;
+            case ISO -> new DateTimeText().date(date).toString();
             case GERMAN -> day + "." + month + "." + year(date);
             case SQL -> (dayFirst ? day + "/" + month : month + "/" + day) + "/" + year(date);
             case POSTGRES -> (dayFirst ? day + "-" + month : month + "-" + day) + "-" + year(date);
@@ -105,11 +117,7 @@ final class DateTimeType extends LongType {
     }
 
     static String formatOffset(long micros) {
-        String text = DateTimes.formatTime(micros);
-        while (text.endsWith(":00")) {
-            text = text.substring(0, text.lastIndexOf(':'));
-        }
-        return (micros < 0 ? "-" : "+") + text;
+        return new DateTimeText().offset(micros).toString();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.tarndb.storage.type;
 
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -136,10 +135,7 @@ public final class DateTimes {
 
     /** Formats the magnitude of a duration as {@code hh:mm:ss}, followed by any fraction. */
     static String formatTime(long micros) {
-        long seconds = Math.abs(micros / MICROS_PER_SECOND);
-        BigDecimal fraction = BigDecimal.valueOf(Math.abs(micros % MICROS_PER_SECOND), SqlType.MAX_TIME_PRECISION);
-        return pad(seconds / 3600, 2) + ":" + pad(seconds / 60 % 60, 2) + ":" + pad(seconds % 60, 2)
-                + fraction.stripTrailingZeros().toPlainString().substring(1);
+        return new DateTimeText().time(micros).toString();
     }
 
     static String pad(long number, int width) {

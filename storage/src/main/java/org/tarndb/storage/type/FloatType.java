@@ -11,6 +11,11 @@ import java.util.Locale;
 final class FloatType extends SqlType {
     private static final int MIN_PLAIN_EXPONENT = -4;
 
+    /** The range in which neither Java nor PostgreSQL prints an exponent, for either type. */
+    private static final double MIN_JAVA_PLAIN = 1e-3;
+
+    private static final double MAX_PLAIN_REAL = 1e6;
+
     private final boolean single;
 
     FloatType(TypeKind kind) {
@@ -42,6 +47,10 @@ final class FloatType extends SqlType {
         if (value.equals(-0.0)) {
             return "-0";
         }
+        if (style.extraFloatDigits() > 0 && Math.abs(number) >= MIN_JAVA_PLAIN && Math.abs(number) < MAX_PLAIN_REAL) {
+            String text = javaText(number);
+            return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
+        }
         int precision = Math.max(1, Numbers.significantDigits(this) + Math.min(0, style.extraFloatDigits()));
         BigDecimal digits = style.extraFloatDigits() > 0
                 ? shortest(number)
@@ -55,11 +64,13 @@ final class FloatType extends SqlType {
         return digits.scaleByPowerOfTen(-exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
     }
 
+    private String javaText(double number) {
+        return single ? NumberOutput.toString((float) number, true) : NumberOutput.toString(number, true);
+    }
+
     /** Returns the fewest digits that identify the value. Before Java 19, {@code Double.toString} can be longer. */
     private BigDecimal shortest(double number) {
-        BigDecimal digits = new BigDecimal(
-                        single ? NumberOutput.toString((float) number, true) : NumberOutput.toString(number, true))
-                .stripTrailingZeros();
+        BigDecimal digits = new BigDecimal(javaText(number)).stripTrailingZeros();
         if (digits.precision() == 2 && Math.abs(number) < (single ? Float.MIN_NORMAL : Double.MIN_NORMAL)) {
             BigDecimal shorter = digits.round(new MathContext(1)); // Java never prints fewer than two digits.
             digits = (single ? shorter.floatValue() : shorter.doubleValue()) == number ? shorter : digits;
