@@ -450,14 +450,14 @@ final class QueryProcessor {
             List<ResultColumn> columns = row.columns();
             out.begin('D').int16(columns.size());
             for (int i = 0; i < columns.size(); i++) {
-                ValueEncoder.write(
-                        out,
-                        columns.get(i).type(),
-                        columns.get(i).domain(),
-                        row.get(i),
-                        portal.isBinary(i),
-                        zone,
-                        session.style());
+                ResultColumn column = columns.get(i);
+                SqlType type = column.type();
+                boolean binary = portal.isBinary(i);
+                if (!binary && (type == SqlType.INTEGER || type == SqlType.BIGINT) && !row.isNull(i)) {
+                    out.integerText(row.getLong(i));
+                } else {
+                    ValueEncoder.write(out, type, column.domain(), row.get(i), binary, zone, session.style());
+                }
             }
             out.end();
         }

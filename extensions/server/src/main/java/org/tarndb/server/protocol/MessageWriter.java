@@ -28,6 +28,7 @@ public final class MessageWriter implements ValueEncoder.Output {
 
     private final Sink sink;
     private final MessageMemory memory;
+    private final byte[] digits = new byte[Long.toString(Long.MIN_VALUE).length()];
     private int reservedBytes;
     private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BYTES);
     /** The end of the last complete message. */
@@ -127,6 +128,22 @@ public final class MessageWriter implements ValueEncoder.Output {
     @Override
     public MessageWriter text(String value) {
         return bytes(value.getBytes(UTF_8));
+    }
+
+    /** Writes the length and the text of an integer. */
+    public void integerText(long value) {
+        // The digits come from the negative value, because the smallest long has no positive counterpart.
+        long rest = value < 0 ? value : -value;
+        int start = digits.length;
+        do {
+            digits[--start] = (byte) ('0' - rest % 10);
+            rest /= 10;
+        } while (rest != 0);
+        if (value < 0) {
+            digits[--start] = '-';
+        }
+        int length = digits.length - start;
+        reserve(Integer.BYTES + length).putInt(length).put(digits, start, length);
     }
 
     /** Writes a string and a zero byte. */
