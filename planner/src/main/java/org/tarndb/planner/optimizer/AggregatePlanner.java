@@ -61,10 +61,16 @@ final class AggregatePlanner {
         Candidate input = planner.plan(aggregate.getInput(), RequiredProperties.NONE);
         Candidate allRows = hashAggregate(aggregate, input, ordered);
         if (!isUngrouped(aggregate)) {
-            boolean spills = allRows.rows() > MAX_HASHED_GROUPS && !calls.isEmpty();
-            Candidate best =
-                    spills ? new Candidate(allRows.plan(), allRows.cost() + Cost.sort(input.rows()), ordered) : allRows;
-            best = spills || required.rows() < allRows.rows() ? firstGroups(aggregate, required, best) : best;
+            Candidate best = allRows;
+            double spillCost = spillCost(allRows.rows(), input.rows());
+            if (spillCost > 0) {
+                Candidate spilling = new Candidate(allRows.plan(), allRows.cost() + spillCost, true);
+                Candidate inAnyOrder = firstGroups(aggregate, RequiredProperties.NONE, spilling);
+                best = new Candidate(inAnyOrder.plan(), inAnyOrder.cost(), ordered);
+            }
+            if (required.rows() < allRows.rows() || (spillCost > 0 && required.hasOrder())) {
+                best = firstGroups(aggregate, required, best);
+            }
             // A loose index scan reads at least one group, and its aggregation returns the same rows.
             double minLooseCost = ScanPlanner.LOOSE_GROUP_COST + allRows.rows() * Cost.HASH_INSERT;
             Candidate firstRows = required.rows() >= allRows.rows() && allRows.cost() <= minLooseCost
@@ -108,6 +114,11 @@ final class AggregatePlanner {
                 && (call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX);
     }
 
+    /** Returns the cost of partitioning the input if a hash table cannot hold a number of groups, and otherwise 0. */
+    private static double spillCost(double groups, double inputRows) {
+        return groups > MAX_HASHED_GROUPS ? Cost.sort(inputRows) : 0;
+    }
+
     /** Compares a plan that reads all rows with those that stream the groups of a sorted input. */
     private Candidate firstGroups(Aggregate aggregate, RequiredProperties required, Candidate allRows) {
         List<Integer> columns = aggregate.getGroupSet().toList();
@@ -123,7 +134,9 @@ final class AggregatePlanner {
                         .map(column -> List.of(new SortKey(column, false, false)))
                         .toList();
         double inputRows = planner.estimator().rows(aggregate.getInput());
-        if (!required.hasOrder() && AggregateRel.calls(aggregate).isEmpty()) {
+        if (!required.hasOrder()
+                && required.rows() < allRows.rows()
+                && AggregateRel.calls(aggregate).isEmpty()) {
             double rows = inputRows * required.rows() / allRows.rows();
             Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(List.of(), rows));
             Plan values = ProjectFilterPlanner.selectColumns(input.plan(), columns);
@@ -139,10 +152,9 @@ final class AggregatePlanner {
             Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(order, inputRows * fraction));
             if (input.ordered()) {
                 Candidate whole = hashAggregate(aggregate, input, true);
+                double cost = whole.cost() - input.cost() + spillCost(allRows.rows() / chunks, inputRows);
                 candidates.add(new Candidate(
-                        operator(aggregate, input.plan()).withPresorted(order),
-                        input.cost() + (whole.cost() - input.cost()) * fraction,
-                        true));
+                        operator(aggregate, input.plan()).withPresorted(order), input.cost() + cost * fraction, true));
             }
         }
         return JoinPlanner.cheapest(candidates, required);

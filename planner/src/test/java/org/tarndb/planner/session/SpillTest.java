@@ -143,6 +143,33 @@ class SpillTest {
         }
     }
 
+    /** Returns the bytes that a query writes to temporary files. Its text has % in place of a row count. */
+    private long spilledBytes(String template, int rows, long expected) {
+        String metric = "SELECT value FROM information_schema.tarn_metrics WHERE name = 'spill.written'";
+        long before = (Long) Objects.requireNonNull(client.value(metric));
+        assertEquals(expected, client.value(template.replace("%", Integer.toString(rows))));
+        return (Long) Objects.requireNonNull(client.value(metric)) - before;
+    }
+
+    @Test
+    void joinWithFrequentKeySpillsInProportionToItsInput() {
+        String sql = "SELECT count(*) FROM generate_series(1, %) a WHERE NOT EXISTS"
+                + " (SELECT FROM (SELECT mod(i, 2) k FROM generate_series(1, %) i) b WHERE k = a)";
+        long small = spilledBytes(sql, 25_000, 24_999);
+        long large = spilledBytes(sql, 100_000, 99_999);
+        assertTrue(large < 5 * small, small + " and " + large + " bytes");
+    }
+
+    @Test
+    void joinSpillsFewRowsWithoutMatch() {
+        String sql =
+                "SELECT count(s) FROM (SELECT i, lpad('', 200 + mod(i, 2)) s FROM generate_series(1, %) i OFFSET 0) a"
+                        + " WHERE EXISTS (SELECT FROM generate_series(1, 20000) b WHERE b = i)";
+        long matching = spilledBytes(sql, 20_000, 20_000);
+        long all = spilledBytes(sql, 80_000, 20_000);
+        assertTrue(all < 1.5 * matching, matching + " and " + all + " bytes");
+    }
+
     @Test
     void reportsSpills() {
         assertFalse(client.text("EXPLAIN ANALYZE " + SORT + " DESC LIMIT 50").matches(".*spilled=[1-9].*"));
