@@ -51,6 +51,9 @@ final class JoinPlanner {
     /** The cost up to which an input may be read for each outer row, even without an index. */
     private static final double MAX_REPEATED_SCAN_COST = 100;
 
+    /** The number of times that a large table may be scanned by a lookup join that is expected to stop early. */
+    private static final double MAX_REPEATED_SCANS = 10;
+
     /** The estimate up to which an input counts as one row. It allows for rounding. */
     private static final double SINGLE_ROW = 1 + 1e-9;
 
@@ -518,6 +521,9 @@ final class JoinPlanner {
         boolean cheap = matches.plan() instanceof KeyLookup
                 || (rowsNeeded == Double.POSITIVE_INFINITY && matches.cost() <= MAX_REPEATED_SCAN_COST);
         if (!cheap
+                && !(request.fractionRead(outer) < 1
+                        && Rels.isSingleTable(side(request, !swap))
+                        && hasFewKeys(request, swap))
                 && scansRepeatedly(
                         request,
                         swap,
@@ -565,6 +571,16 @@ final class JoinPlanner {
                         > planner.plan(side(request, !swap), RequiredProperties.NONE)
                                 .cost()
                 && !ColumnFacts.isUnique(side(request, swap), List.of());
+    }
+
+    /** Returns whether a key from a tiny table bounds the rows of the outer input, however wrong its estimate is. */
+    private boolean hasFewKeys(Request request, boolean swap) {
+        RelNode outer = side(request, swap);
+        return Lists.anyMatch(request.condition.keys(), key -> {
+            int column = swap ? key.right() : key.left();
+            return planner.estimator().tableRows(outer, column) <= MAX_REPEATED_SCANS
+                    && ColumnFacts.isUnique(outer, List.of(column));
+        });
     }
 
     private static double runs(Candidate outer, double fractionRead) {

@@ -12,6 +12,8 @@ import org.tarndb.planner.exec.join.Retry;
 import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
+import org.tarndb.planner.optimizer.rewrite.JoinOrder;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.rules.RuleGuards;
@@ -26,6 +28,12 @@ public final class Optimizer {
 
     /** The default of {@link #THRESHOLD}. */
     private static final double COSTLY = 500_000;
+
+    /** The cost from which a query with ORDER BY and LIMIT is worth planning with a second order of joins. */
+    private static final double MIN_REPLANNED_COST = 1000;
+
+    /** The factor by which that order must be cheaper. It reads far more than estimated if its matches come late. */
+    private static final double MIN_EARLY_STOP_GAIN = 2;
 
     private final TableStatistics statistics;
     private final LogicalRules rules;
@@ -54,9 +62,24 @@ public final class Optimizer {
      */
     public Plan plan(RelNode query, RowEstimator estimator, boolean isResult, boolean isCursor) {
         Candidate first = plan(query, planner(estimator, null), isResult, isCursor);
-        if (Rels.countLeaves(query) < 2) {
+        int leaves = Rels.countLeaves(query);
+        if (leaves < 2) {
             return first.plan();
         }
+        RelNode sorted = leaves > 2 && first.cost() >= MIN_REPLANNED_COST
+                ? new JoinOrder(estimator, cancellation).startWithSortKey(query)
+                : query;
+        if (sorted != query) {
+            sorted = rules.apply(ColumnPruner.prune(sorted));
+            Candidate early = plan(sorted, planner(estimator, null), isResult, isCursor);
+            if (early.cost() * MIN_EARLY_STOP_GAIN < first.cost()) {
+                return withSecondStage(sorted, early, isResult, isCursor);
+            }
+        }
+        return withSecondStage(query, first, isResult, isCursor);
+    }
+
+    private Plan withSecondStage(RelNode query, Candidate first, boolean isResult, boolean isCursor) {
         String setting = statistics.guards().setting(THRESHOLD);
         double threshold = setting == null ? COSTLY : Double.parseDouble(setting);
         boolean runs = threshold >= 0 && first.cost() >= threshold;

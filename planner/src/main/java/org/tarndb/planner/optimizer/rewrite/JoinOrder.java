@@ -7,16 +7,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.storage.error.Cancellation;
@@ -31,6 +35,8 @@ import org.tarndb.storage.error.Cancellation;
 public final class JoinOrder implements Rels.Rewrite {
     /** The row count up to which a search costs more than a poor order of joins along keys. */
     private static final double FEW_ROWS = 1000;
+
+    private static final int NO_COLUMN = -1;
 
     private final RowEstimator estimator;
     private final Cancellation cancellation;
@@ -52,10 +58,52 @@ public final class JoinOrder implements Rels.Rewrite {
     }
 
     private RelNode reorder(Join join) {
+        return needsSearch(join) ? new JoinGraph(estimator, this).reorder(join, NO_COLUMN) : Rels.mapInputs(join, this);
+    }
+
+    private static boolean needsSearch(Join join) {
         int inputs = countInputs(join);
-        return inputs > 2 && inputs <= JoinGraph.MAX_INPUTS
-                ? new JoinGraph(estimator, this).reorder(join)
-                : Rels.mapInputs(join, this);
+        return inputs > 2 && inputs <= JoinGraph.MAX_INPUTS;
+    }
+
+    /**
+     * Returns an alternative in which each join below ORDER BY and LIMIT starts with the input that has the first sort
+     * key, and adds one input at a time. Such a join can stop early. Returns the same query if it has no such join.
+     */
+    public RelNode startWithSortKey(RelNode query) {
+        return startWithSortKey(query, false, NO_COLUMN);
+    }
+
+    private RelNode startWithSortKey(RelNode rel, boolean isLimited, int column) {
+        cancellation.throwIfCancelled();
+        if (rel instanceof Sort sort) {
+            List<SortKey> keys = Rels.sortKeys(sort);
+            int key = keys.isEmpty() ? column : keys.get(0).column();
+            return Rels.mapInputs(rel, input -> startWithSortKey(input, isLimited || sort.fetch != null, key));
+        }
+        if (isLimited && column != NO_COLUMN && rel instanceof Join join && needsSearch(join)) {
+            return new JoinGraph(estimator, this::startWithSortKey).reorder(join, column);
+        }
+        int source = column == NO_COLUMN ? NO_COLUMN : sourceColumn(rel, column);
+        boolean passesLimit = isLimited && (source != NO_COLUMN || rel instanceof Project || rel instanceof Filter);
+        return Rels.mapInputs(
+                rel,
+                input -> input == rel.getInput(0)
+                        ? startWithSortKey(input, passesLimit, source)
+                        : startWithSortKey(input));
+    }
+
+    /** Returns the column of a node's first input that can supply the order of an output column, or NO_COLUMN. */
+    private static int sourceColumn(RelNode rel, int column) {
+        if (rel instanceof Project project) {
+            return project.getProjects().get(column) instanceof RexInputRef field ? field.getIndex() : NO_COLUMN;
+        }
+        if (rel instanceof Aggregate aggregate) {
+            return column < aggregate.getGroupCount() ? aggregate.getGroupSet().nth(column) : NO_COLUMN;
+        }
+        return (rel instanceof Filter || rel instanceof Correlate) && column < Rels.width(rel.getInput(0))
+                ? column
+                : NO_COLUMN;
     }
 
     /**
@@ -212,10 +260,15 @@ public final class JoinOrder implements Rels.Rewrite {
             this.optimizeInput = optimizeInput;
         }
 
-        RelNode reorder(RelNode rel) {
+        /** Returns the best join tree. It starts with the input of a column, unless that is NO_COLUMN or dependent. */
+        RelNode reorder(RelNode rel, int firstColumn) {
             List<Integer> outputs = add(rel);
             conjunctsByInputs.forEach((set, group) -> edges.add(edge(Rexes.and(group), set)));
-            ReorderedJoin best = build(greedy());
+            long first = firstColumn == NO_COLUMN ? 0 : 1L << inputOfField.get(outputs.get(firstColumn));
+            if ((first & dependentInputs) != 0) {
+                return rel;
+            }
+            ReorderedJoin best = build(greedy(first));
             List<Edge> remaining =
                     Lists.filter(edges, edge -> Long.bitCount(edge.inputs) < 2 && dependency(edge.inputs) == null);
             int[] positions = new int[inputOfField.size()];
@@ -382,13 +435,17 @@ public final class JoinOrder implements Rels.Rewrite {
                     left.inputs | right.inputs, left.neighbors | right.neighbors, left, right, Math.max(1, rows), cost);
         }
 
-        private Tree greedy() {
+        /** Returns a tree whose joins all contain the inputs in a bit mask. */
+        private Tree greedy(long first) {
             List<Tree> trees = new ArrayList<>();
             List<Tree> joins = new ArrayList<>();
             for (int i = 0; i < inputs.size(); i++) {
                 addTree(leaf(i), trees, joins);
             }
             while (trees.size() > 1) {
+                if (first != 0) {
+                    joins.removeIf(join -> (join.inputs & first) == 0);
+                }
                 Tree best = joins.get(0);
                 for (int i = 1; i < joins.size(); i++) {
                     best = isBetter(joins.get(i), best, trees) ? joins.get(i) : best;

@@ -283,6 +283,12 @@ public final class RowEstimator {
                 : OptionalDouble.empty();
     }
 
+    /** Returns the unfiltered row count of the table that a field comes from, or infinity if there is none. */
+    public double tableRows(RelNode rel, int field) {
+        Origin origin = origin(rel, field);
+        return origin == null || origin.table == null ? Double.POSITIVE_INFINITY : rows(origin.rel);
+    }
+
     /** Returns whether a field comes from a column or expression that is part of a key or an index. */
     public boolean isIndexed(RelNode rel, int field) {
         Origin origin = origin(rel, field);

@@ -94,6 +94,39 @@ class JoinWorkTest {
                 "[[50, 3]]");
     }
 
+    /** A search for all tasks of one state would read a fifth of the table, but the limit ends it early. */
+    @Test
+    void stopsEarlyInOrderOfTinyTable() {
+        tarn.run("CREATE TABLE state (id int PRIMARY KEY)");
+        tarn.run("CREATE TABLE task (id int PRIMARY KEY, state int, link int)");
+        tarn.run("CREATE INDEX ON task (state)");
+        tarn.run("INSERT INTO state SELECT generate_series(0, 4)");
+        tarn.run("INSERT INTO task SELECT n, n % 5, n % 2000 + 1 FROM generate_series(1, 4000) n");
+        check(
+                "SELECT s.id, sign(l.successor)::int FROM task t JOIN link l ON l.id = t.link"
+                        + " JOIN state s ON s.id = t.state ORDER BY s.id DESC LIMIT 2",
+                200,
+                "[[4, 1], [4, 1]]");
+    }
+
+    /** The join with the fewest rows does not contain the table that supplies the order. */
+    @Test
+    void startsWithTableOfSortKey() {
+        check(
+                "SELECT c.id, sign(p.id + 1)::int FROM line l JOIN product p ON p.id = l.product_id"
+                        + " JOIN orders o ON o.id = l.order_id JOIN link k ON k.id = p.id"
+                        + " JOIN customer c ON c.id = o.customer_id WHERE k.successor % 2 = 0 ORDER BY c.id DESC LIMIT 1",
+                1000, "[[899, 1]]");
+    }
+
+    @Test
+    void streamsLargeGroupingBelowSortByAggregate() {
+        String plan = tarn.explain("SELECT a.id, b.id, c.id, count(*) FROM product a, product b, product c"
+                        + " GROUP BY a.id, b.id, c.id ORDER BY 4 LIMIT 1")
+                .toString();
+        assertTrue(plan.contains("[COUNT(*)] presorted by"), plan);
+    }
+
     private void check(String block) {
         String[] parts = block.strip().split("\n---- reads |\n(?=\\[)");
         Object[] values = VALUE.matcher(parts[0])
