@@ -8,6 +8,8 @@ import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.aggregate.Aggregate;
+import org.tarndb.planner.exec.join.HashJoin;
+import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.exec.join.Retry;
 import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.TopN;
@@ -66,7 +68,7 @@ public final class Optimizer {
         if (leaves < 2) {
             return first.plan();
         }
-        RelNode sorted = leaves > 2 && first.cost() >= MIN_REPLANNED_COST
+        RelNode sorted = leaves > 2 && first.cost() >= MIN_REPLANNED_COST && readsAhead(first.plan())
                 ? new JoinOrder(estimator, cancellation).startWithSortKey(query)
                 : query;
         if (sorted != query) {
@@ -112,6 +114,16 @@ public final class Optimizer {
                 || (plan instanceof Sort sort && sort.presorted() == 0)
                 || (plan instanceof TopN top && top.presorted() == 0)
                 || (plan instanceof Plan.Unary unary && completesJoinsFirst(unary.input()));
+    }
+
+    /** Returns whether any operator of a plan may read a whole input before it returns a row. */
+    private static boolean readsAhead(Plan plan) {
+        return plan instanceof HashJoin
+                || plan instanceof NestedLoopJoin
+                || plan instanceof Aggregate
+                || plan instanceof Sort
+                || plan instanceof TopN
+                || Lists.anyMatch(plan.inputs(), Optimizer::readsAhead);
     }
 
     private static Predicate<SessionInfo> hasThreshold(String setting) {

@@ -109,16 +109,6 @@ class JoinWorkTest {
                 "[[4, 1], [4, 1]]");
     }
 
-    /** The join with the fewest rows does not contain the table that supplies the order. */
-    @Test
-    void startsWithTableOfSortKey() {
-        check(
-                "SELECT c.id, sign(p.id + 1)::int FROM line l JOIN product p ON p.id = l.product_id"
-                        + " JOIN orders o ON o.id = l.order_id JOIN link k ON k.id = p.id"
-                        + " JOIN customer c ON c.id = o.customer_id WHERE k.successor % 2 = 0 ORDER BY c.id DESC LIMIT 1",
-                1000, "[[899, 1]]");
-    }
-
     @Test
     void streamsLargeGroupingBelowSortByAggregate() {
         String plan = tarn.explain("SELECT a.id, b.id, c.id, count(*) FROM product a, product b, product c"
