@@ -453,7 +453,7 @@ final class QueryProcessor {
                 ResultColumn column = columns.get(i);
                 SqlType type = column.type();
                 boolean binary = portal.isBinary(i);
-                if (!binary && (type == SqlType.INTEGER || type == SqlType.BIGINT) && !row.isNull(i)) {
+                if (!binary && (type.equals(SqlType.INTEGER) || type.equals(SqlType.BIGINT)) && !row.isNull(i)) {
                     out.integerText(row.getLong(i));
                 } else {
                     ValueEncoder.write(out, type, column.domain(), row.get(i), binary, zone, session.style());
