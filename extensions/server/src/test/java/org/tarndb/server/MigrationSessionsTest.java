@@ -163,6 +163,8 @@ class MigrationSessionsTest {
                         + " UPDATE t SET updated = now() WHERE created <= now()",
                 "CREATE FUNCTION f(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN NULL; RETURN $1; END';"
                         + " UPDATE t SET n = f(n), updated = now(); INSERT INTO history VALUES (now())",
+                "CREATE TABLE a AS SELECT created FROM t WHERE created <= now() UNION ALL TABLE history;"
+                        + " UPDATE t SET updated = created",
                 "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
             })
     void usualClockAndSequenceStayOnline(String sql) throws SQLException {
@@ -219,6 +221,9 @@ class MigrationSessionsTest {
                         + " NEW.n := sign(extract(epoch FROM NEW.expires - at)); RETURN NEW; END';"
                         + " CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION f();"
                         + " DELETE FROM u WHERE expires <= now(); UPDATE t SET n = 1",
+                "CREATE TABLE a AS SELECT expires FROM t WHERE expires <= now() UNION ALL SELECT * FROM u WHERE expires > now()",
+                "CREATE TABLE a AS SELECT expires <= now() FROM (SELECT expires FROM t UNION ALL TABLE u) s",
+                "CREATE TABLE a AS SELECT 1 FROM t WHERE expires <= now() UNION ALL SELECT 2 WHERE now() < '2030-01-01Z'",
                 "DELETE FROM t WHERE expires > now(); UPDATE t SET expires = now()",
                 "CREATE TABLE next AS SELECT expires, now() AS opened FROM t; UPDATE t SET expires = now()"
             })
@@ -281,7 +286,15 @@ class MigrationSessionsTest {
                 "INSERT INTO own SELECT generate_series('2020-01-01Z', now(), '1 year')",
                 "INSERT INTO own VALUES (CASE WHEN now() > '2030-01-01Z' THEN now() END)",
                 "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION through_field(); UPDATE t SET n = 1",
-                "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION after_date(); UPDATE t SET n = 1"
+                "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION after_date(); UPDATE t SET n = 1",
+                "UPDATE t SET n = phase()",
+                "INSERT INTO t (n) VALUES (phase())",
+                "ALTER TABLE t ADD m int DEFAULT phase()",
+                "ALTER TABLE t ADD m bool DEFAULT (now() > '2030-01-01Z')",
+                "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION by_call(); UPDATE t SET n = 1",
+                "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION by_query(); UPDATE t SET n = 1",
+                "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION by_execute(); UPDATE t SET n = 1",
+                "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION by_equality(); UPDATE t SET n = 1"
             })
     void selectionsOnUnrelatedTablesNeedOneTime(String sql) throws SQLException {
         String other = "DELETE FROM u WHERE expires <= now()";
@@ -296,7 +309,18 @@ class MigrationSessionsTest {
                         CREATE FUNCTION through_field() RETURNS trigger LANGUAGE plpgsql AS 'DECLARE m moment; BEGIN
                             m.epoch := extract(epoch FROM now()); NEW.n := sign(NEW.n - m.epoch); RETURN NEW; END';
                         CREATE FUNCTION after_date() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-                            IF now() > '2030-01-01Z' THEN NEW.n := NULL; END IF; RETURN NEW; END $$""");
+                            IF now() > '2030-01-01Z' THEN NEW.n := NULL; END IF; RETURN NEW; END $$;
+                        CREATE FUNCTION phase() RETURNS int STABLE LANGUAGE plpgsql AS $$ BEGIN
+                            IF now() > '2030-01-01Z' THEN RETURN 2; END IF; RETURN 1; END $$;
+                        CREATE FUNCTION by_call() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                            NEW.n := phase(); RETURN NEW; END $$;
+                        CREATE FUNCTION by_query() RETURNS trigger LANGUAGE plpgsql AS $$ DECLARE v bool; BEGIN
+                            SELECT now() > '2030-01-01Z' INTO v; NEW.n := v::int; RETURN NEW; END $$;
+                        CREATE FUNCTION by_execute() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                            EXECUTE 'SELECT (now() > ''2030-01-01Z'')::int' INTO NEW.n; RETURN NEW; END $$;
+                        CREATE FUNCTION by_equality() RETURNS trigger LANGUAGE plpgsql AS $$
+                        DECLARE today date := current_date; BEGIN
+                            IF today = '2030-01-01' THEN NEW.n := NULL; END IF; RETURN NEW; END $$""");
                 TestServer.run(
                         migration,
                         "BEGIN; ALTER TABLE t ADD at timestamptz; CREATE TABLE own (at timestamptz);" + pair.get(0));

@@ -105,6 +105,10 @@ public final class ColumnConversion implements RowExpression {
         return value.mayReadTime();
     }
 
+    public boolean mayDecideByTime() {
+        return Exprs.mayDecideByTime(expression, part -> false);
+    }
+
     @Override
     public SqlType type() {
         return column.type();

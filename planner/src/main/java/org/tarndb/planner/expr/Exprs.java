@@ -187,7 +187,7 @@ public final class Exprs {
 
     /**
      * Returns whether an expression may combine the time with other data, or test it. That is assumed unless it only
-     * passes on the time, or a value that is computed from the time and from constants.
+     * passes on the time, or a value that is computed from the time and from constants by built-in functions.
      *
      * @param holdsTime tests for the other parts that may depend on the time
      */
@@ -206,6 +206,7 @@ public final class Exprs {
                 expr,
                 part -> part.type().equals(SqlType.BOOLEAN)
                         || part instanceof Subquery
+                        || (isStoredCall(part) && mayReadTime(part))
                         || (isLeaf(part) && !(part instanceof Literal)));
     }
 

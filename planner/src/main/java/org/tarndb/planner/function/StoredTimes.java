@@ -21,7 +21,7 @@ public interface StoredTimes {
     /** Reports that DDL has filled a column, which is the only use of the reads after the given number of them. */
     default void onFilled(TableDef table, int ordinal, long earlierReads) {}
 
-    /** Reports that DDL computes a column from both the rows of its table and the time that it has just read. */
+    /** Reports that DDL computes a column by testing the time that it has just read, or combining it with rows. */
     default void onConverted(TableDef table) {}
 
     /** A data statement. */

@@ -63,7 +63,7 @@ final class TimeUses implements StoredTimes {
         private boolean isExplained;
         /** Whether a value that it stores depends on both the time and a row, so that even its presence tells something. */
         private boolean dependsOnRows;
-        /** The most references to one table through which it selects rows by time. */
+        /** The most references to one table, or branches of a set operation, through which it selects rows by time. */
         private long selections;
         /** Whether it has read the time for more than a value that a trigger assigns. */
         private boolean isDirect;
@@ -569,6 +569,7 @@ final class TimeUses implements StoredTimes {
         if (links.selectsByTime()) {
             tableIds.forEach(id -> use.selections = Math.max(use.selections, Collections.frequency(tableIds, id)));
         }
+        use.selections = Math.max(use.selections, links.selectsByTimeInSeveralBranches() ? 2 : 0);
         use.isExplained =
                 links.mayReadTime() || RepairPlanner.conflictExpressions(plan).anyMatch(Exprs::mayReadTime);
         if (use.isExplained && (tableIds.isEmpty() ? maySelect(plan) : selectsOnConflict(plan))) {

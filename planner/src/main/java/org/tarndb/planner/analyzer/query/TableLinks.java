@@ -195,6 +195,14 @@ public final class TableLinks {
     private boolean mayReadTime;
     private boolean selectsByTime;
 
+    /** The number of expressions so far that test the time. */
+    private int timeTests;
+
+    /** That number at the end of the first set operation. Later tests may apply to each of its branches. */
+    private int timeTestsInBranches = Integer.MAX_VALUE;
+
+    private boolean selectsInSeveralBranches;
+
     private boolean computesAhead;
     private boolean callsChangingFunction;
     private boolean isDistinct;
@@ -279,6 +287,16 @@ public final class TableLinks {
         return selectsByTime;
     }
 
+    /** Returns whether several branches of a set operation may select by time. A repair can reach only one of them. */
+    public boolean selectsByTimeInSeveralBranches() {
+        return selectsInSeveralBranches || timeTests > timeTestsInBranches;
+    }
+
+    private void markTimeTestIf(boolean testsTime) {
+        selectsByTime |= testsTime;
+        timeTests += testsTime ? 1 : 0;
+    }
+
     /** Returns whether the query may compute the volatile values of several rows before it returns the first. */
     public boolean computesAhead() {
         return computesAhead;
@@ -338,14 +356,24 @@ public final class TableLinks {
             blockingReason = "Its WITH queries read each other too often. Store one of them in a table first.";
             return Collections.nCopies(Rels.width(rel), Column.OPAQUE);
         }
-        List<Input> visited = rel.getInputs().stream().map(this::visitInput).toList();
+        List<Input> visited = new ArrayList<>();
+        int selecting = 0;
+        for (RelNode input : rel.getInputs()) {
+            int earlierTests = timeTests;
+            visited.add(visitInput(input));
+            selecting += timeTests > earlierTests ? 1 : 0;
+        }
         List<List<Column>> inputs = visited.stream().map(Input::columns).toList();
         Reference only = visited.size() == 1 ? visited.get(0).onlyReference : null;
         if (only != null && needsFirstRow(rel, inputs.get(0), only)) {
             only.extent = Extent.FIRST_ROW;
         }
         if (rel instanceof SetOp operation) {
+            int tests = timeTests;
             inputs.forEach(input -> input.forEach(this::consume));
+            timeTests = tests; // Returning the time is not a test.
+            timeTestsInBranches = Math.min(timeTestsInBranches, tests);
+            selectsInSeveralBranches |= selecting > 1;
             return IntStream.range(0, Rels.width(rel))
                     .mapToObj(i ->
                             union(inputs.stream().map(input -> input.get(i)).toList()))
@@ -696,7 +724,7 @@ public final class TableLinks {
     private void consumeEqual(Column column) {
         markInputs(column);
         column.inputs.forEach(input -> input.reference.compares.set(((ColumnRef) input.expr).index()));
-        selectsByTime |= column.readsTime;
+        markTimeTestIf(column.readsTime);
         if (column.isVolatile) {
             blockingReason = "A volatile function occurs in a condition, a join or a subquery.";
         }
@@ -719,11 +747,11 @@ public final class TableLinks {
         boolean readsTime = Exprs.mayReadTime(expr) || used.stream().anyMatch(Column::readsTime);
         mayReadTime |= readsTime;
         // A value such as "expires - now()" classifies its row just as a condition does.
-        selectsByTime |= readsTime
+        markTimeTestIf(readsTime
                 && Exprs.mayDecideByTime(
                         expr,
                         part -> (part instanceof ColumnRef || part instanceof CorrelationRef)
-                                && columnOf(part, row).readsTime);
+                                && columnOf(part, row).readsTime));
         boolean hasTerms = !isVolatile
                 && !Subqueries.occurIn(expr)
                 && (used.isEmpty() || !Exprs.contains(expr, this::mayChange))

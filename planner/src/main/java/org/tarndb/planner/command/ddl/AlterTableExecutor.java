@@ -459,10 +459,7 @@ final class AlterTableExecutor {
             }
             if (needsStage) {
                 StoredTimes times = context.session().services().storedTimes();
-                onTimeStored(column, times.reads());
-                if (!conversion.columns().isEmpty() && !ddl.schema().explains()) {
-                    times.onConverted(current);
-                }
+                onTimeStored(column, times.reads(), !conversion.columns().isEmpty() || conversion.mayDecideByTime());
             }
             using = new TableAlteration.Using(
                     column.type(),
@@ -514,15 +511,16 @@ final class AlterTableExecutor {
         return permitted;
     }
 
-    private void onTimeStored(ColumnDef column, long earlierReads) {
+    private void onTimeStored(ColumnDef column, long earlierReads, boolean selects) {
         StatementContext context = ddl.session().context();
         if (!ddl.schema().explains()) {
             TableDef current = ddl.current(table);
             context.session().services().transactionTime(context.statementTime());
-            context.session()
-                    .services()
-                    .storedTimes()
-                    .onFilled(current, current.ordinalOf(column.name()), earlierReads);
+            StoredTimes times = context.session().services().storedTimes();
+            times.onFilled(current, current.ordinalOf(column.name()), earlierReads);
+            if (selects) {
+                times.onConverted(current);
+            }
         }
     }
 
@@ -545,7 +543,7 @@ final class AlterTableExecutor {
         }
         alter(new TableAlteration.AddColumn(column, missing, readsTime ? current : null));
         if (readsTime) {
-            onTimeStored(column, timeReads);
+            onTimeStored(column, timeReads, Exprs.mayDecideByTime(value, part -> false));
         }
         return true;
     }

@@ -122,8 +122,13 @@ final class Fragment {
 
         /** Returns whether this is a column of NEW or OLD, whose times are tracked by column. */
         boolean isTriggerField() {
-            return fieldIndex >= 0
-                    && (variable.name().equals("new") || variable.name().equals("old"));
+            return fieldIndex >= 0 && isTriggerData();
+        }
+
+        /** Returns whether this is NEW, OLD or a TG_ variable, none of which holds an untracked time. */
+        boolean isTriggerData() {
+            String text = variable.name();
+            return text.equals("new") || text.equals("old") || text.startsWith("tg_");
         }
 
         boolean reads(ColumnDef column) {
@@ -236,7 +241,7 @@ final class Fragment {
         }
         frame.session().services().onLookup(bound.privileges.names());
         reportReads(frame, bound.isTest);
-        if (bound.hasCondition && !bound.isTest) {
+        if (bound.hasCondition) {
             reportDecision(frame, bound.decidesByTime);
         }
         frame.arguments = arguments;
@@ -313,13 +318,10 @@ final class Fragment {
     Parameters arguments(Frame frame) {
         Map<String, Variables.Table> tables = variables(frame).tables();
         reportReads(frame, false);
-        if (references.length > 0) {
-            reportDecision(frame, true);
-        }
         return withTables(arguments(frame, tables.size()), tables, frame);
     }
 
-    private void reportDecision(Frame frame, boolean readsTime) {
+    private static void reportDecision(Frame frame, boolean readsTime) {
         RoutineLanguage.TriggerData trigger = frame.call.trigger();
         if (trigger != null && trigger.table() instanceof TableDef table) {
             frame.session().services().storedTimes().onTriggerDecision(table, readsTime);
@@ -409,7 +411,9 @@ final class Fragment {
         return tables;
     }
 
+    /** Completes the arguments of a statement. No analysis covers it, so in a trigger it may test the time. */
     static Parameters withTables(Parameters arguments, Map<String, Variables.Table> tables, Frame frame) {
+        reportDecision(frame, true);
         RoutineLanguage.TriggerData trigger = frame.call.trigger();
         if (trigger != null) {
             tables.forEach((name, table) -> arguments.set(
@@ -434,6 +438,7 @@ final class Fragment {
         context.setStatement(frame);
         context.setLiterals(literals);
         Expr simple = bindSimple(context);
+        boolean isTest = simple != null && Exprs.onlyTestsEquality(simple);
         binding = new Binding(
                 catalog,
                 path,
@@ -441,8 +446,10 @@ final class Fragment {
                 simple == null ? SqlType.UNKNOWN : simple.type(),
                 expression == null ? null : context.tree().domainOf(expression),
                 context.privileges().result(),
-                simple != null && Exprs.onlyTestsEquality(simple),
-                simple != null && Exprs.mayDecideByTime(simple, this::mayHoldTime),
+                isTest,
+                simple != null
+                        && Exprs.mayDecideByTime(simple, this::mayHoldTime)
+                        && !(isTest && Stream.of(references).allMatch(Reference::isTriggerData)),
                 simple != null && Exprs.mayDecideByTime(simple, part -> false));
         literals.dependOn(binding.privileges, catalog, path);
         return binding;
