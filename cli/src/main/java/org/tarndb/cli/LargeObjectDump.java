@@ -30,7 +30,9 @@ final class LargeObjectDump {
             SELECT * FROM entry WHERE grantor = lomowner
             UNION SELECT e.* FROM chain c JOIN entry e ON c.is_grantable
                 AND e.oid = c.oid AND e.grantor = c.grantee AND e.privilege_type = c.privilege_type)
-        SELECT format(CASE grantor WHEN lomowner THEN '%2$s' ELSE 'SET ROLE %I; %s; RESET ROLE' END,
+        SELECT format(CASE grantor WHEN lomowner THEN '%2$s' ELSE 'BEGIN SET ROLE %1$I; %2$s; RESET ROLE;'
+                || ' EXCEPTION WHEN insufficient_privilege OR invalid_grant_operation THEN'
+                || ' RAISE WARNING ''the owner grants a privilege on a large object: %%'', sqlerrm; %2$s; END' END,
             pg_get_userbyid(grantor), format('GRANT %s ON LARGE OBJECT %s TO %s%s', privilege_type, oid,
             CASE grantee WHEN 0 THEN 'PUBLIC' ELSE quote_ident(pg_get_userbyid(grantee)) END,
             CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END))

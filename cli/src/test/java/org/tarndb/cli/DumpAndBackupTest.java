@@ -285,15 +285,28 @@ class DumpAndBackupTest {
         }
     }
 
-    @Test
-    void largeObjectOfAnotherServerDoesNotPassToRoleWithSameId() throws IOException, SQLException {
+    @ParameterizedTest
+    @ValueSource(strings = {"ALTER LARGE OBJECT 1 OWNER TO payroll", "GRANT SELECT ON LARGE OBJECT 1 TO payroll"})
+    void largeObjectOfAnotherServerDoesNotPassToRoleWithSameId(String sql) throws IOException, SQLException {
         String other = createTwoServers("copy");
         csv("CREATE ROLE payroll", path("a"));
-        csv("SELECT lo_create(1); ALTER LARGE OBJECT 1 OWNER TO payroll", path("a") + ";database=hr");
+        csv("SELECT lo_create(1);" + sql, path("a") + ";database=hr");
         copyTree("a" + other, "b" + other);
         try (Connection server = DriverManager.getConnection("jdbc:tarn:" + path("b"))) {
             assertTrue(String.valueOf(server.getWarnings()).contains("refers to role \"payroll\""));
         }
+    }
+
+    @Test
+    void restoredLargeObjectsIgnoreRenamedRoleThatTheyDoNotUse() throws IOException {
+        csv("CREATE ROLE unused; CREATE ROLE payroll", path("a"));
+        String other = createDatabase("hr");
+        String hr = path("a") + ";database=hr";
+        csv("SELECT lo_create(1); ALTER LARGE OBJECT 1 OWNER TO payroll; BACKUP TO '" + path("backups") + "'", hr);
+        csv("ALTER ROLE unused RENAME TO renamed", path("a"));
+        DatabaseFiles.deleteTree(FileSystem.local(), Path.of(path("a" + other)));
+        output(0, "restore", path("backups"), path("a" + other));
+        assertEquals("o\npayroll\n", csv("SELECT pg_get_userbyid(lomowner) o FROM pg_largeobject_metadata", hr));
     }
 
     @Test
@@ -317,13 +330,14 @@ class DumpAndBackupTest {
     }
 
     @Test
-    void dumpLoadsIfGrantorCannotUseSchema() {
+    void dumpKeepsPrivilegeIfGrantorCannotUseSchema() {
         csv("""
                 CREATE ROLE x; CREATE ROLE y; CREATE TABLE t (n int); GRANT SELECT ON t TO x WITH GRANT OPTION;
                 SET ROLE x; GRANT SELECT ON t TO y; RESET ROLE; REVOKE USAGE ON SCHEMA public FROM PUBLIC""", path("a"));
         ShellRun load = ShellRun.of(dump(new StringWriter(), path("a")) + "SELECT current_user;", path("b"));
         assertEquals(0, load.exitCode());
-        assertTrue(load.err().contains("omitted the privilege SELECT"), load.err());
+        assertTrue(load.err().contains("the owner grants SELECT"), load.err());
+        assertEquals("held\nt\n", csv("SELECT has_table_privilege('y', 't', 'SELECT') held", path("b")));
         assertTrue(load.out().contains("tarn"), load.out());
     }
 

@@ -3,6 +3,7 @@ package org.tarndb.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,9 +14,11 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
 
@@ -74,6 +77,32 @@ class PgDumpTest {
         for (String sql : VIOLATIONS) {
             assertEquals(failure(postgres, sql), failure(tarn, sql), sql);
         }
+    }
+
+    /** PostgreSQL rejects a grant option for the grantor's own grantor, and a grantor who cannot use the schema. */
+    @Test
+    void postgresLoadsPrivilegesThatTheirGrantorCannotGrant() throws Exception {
+        String tarn = "jdbc:tarn:" + directory.resolve("db");
+        execute(tarn, """
+                CREATE ROLE dump_x; CREATE ROLE dump_y; CREATE ROLE dump_z; SELECT lo_create(1);
+                CREATE SCHEMA s; GRANT USAGE ON SCHEMA s TO PUBLIC; CREATE TABLE s.t (n int); CREATE TABLE t (n int)""");
+        for (String object : List.of("t", "s.t", "LARGE OBJECT 1")) {
+            execute(tarn, """
+                    GRANT SELECT ON %1$s TO dump_x WITH GRANT OPTION;
+                    SET ROLE dump_x; GRANT SELECT ON %1$s TO dump_y WITH GRANT OPTION;
+                    SET ROLE dump_y; GRANT SELECT ON %1$s TO dump_x, dump_z WITH GRANT OPTION""".formatted(object));
+        }
+        execute(tarn, "REVOKE USAGE ON SCHEMA s FROM PUBLIC");
+        StringWriter script = new StringWriter();
+        assertEquals(0, Commands.create(new DumpCommand(script)).execute(tarn));
+        Path dump = Files.writeString(directory.resolve("dump.sql"), script.toString());
+
+        String postgres = PostgresServer.url().replace("/postgres?", "/dump_grantors?");
+        execute(PostgresServer.url(), "CREATE DATABASE dump_grantors");
+        ExternalPrograms.run("psql", "-v", "ON_ERROR_STOP=1", "--file=" + dump, postgres.replace("jdbc:", ""));
+        assertEquals(List.of("t"), execute(postgres, """
+                SELECT has_table_privilege('dump_z', 't', 'SELECT') AND has_table_privilege('dump_z', 's.t', 'SELECT')
+                    AND has_largeobject_privilege('dump_z', 1, 'SELECT')"""));
     }
 
     private static String failure(String url, String sql) {

@@ -25,7 +25,7 @@ import org.tarndb.txn.schema.SchemaEditor;
  * not list them. Their names and columns are stored data, and must not change.
  */
 public final class LargeObjectTables {
-    public static final ObjectName OBJECTS = new ObjectName(Catalog.PG_TOAST, "large_object");
+    public static final ObjectName OBJECTS = Catalog.LARGE_OBJECTS;
     public static final ObjectName OIDS = new ObjectName(Catalog.PG_TOAST, "large_object_oid");
 
     /** The OID of {@code pg_largeobject}. */

@@ -48,6 +48,9 @@ public final class Catalog implements NameSource {
     /** The schema of the tables that hold large objects, which PostgreSQL's clients know to skip. Errors hide it. */
     public static final String PG_TOAST = "pg_toast";
 
+    /** The table with the owner and the privileges of each large object. */
+    public static final ObjectName LARGE_OBJECTS = new ObjectName(PG_TOAST, "large_object");
+
     private final NavigableMap<String, Long> schemas;
     private final ObjectGraph graph;
 

@@ -15,12 +15,19 @@ import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.SharedCatalog;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.WriteSet;
@@ -105,13 +112,11 @@ public final class DatabaseGroup {
                     // A restored server can issue an ID again, so the name must match too.
                     UserDef same = adopted.user(user.id());
                     boolean matches = same != null && (same.name().equals(user.name()) || isTemplateCopy);
-                    // Large objects name their roles in rows, which are harmless only if no role can have the ID.
-                    boolean mayOwnLargeObjects =
-                            database.pipeline.confirmed().catalog().hasSchema(Catalog.PG_TOAST)
-                                    && (same != null || user.id() > newest.lastId());
+                    // Large objects may outlive their role, as long as no other role can have its ID.
+                    boolean isRetired = same == null && user.id() <= newest.lastId();
                     if (!matches
-                            && (mayOwnLargeObjects
-                                    || !adopted.dependentsOf(user.id()).isEmpty())) {
+                            && (!adopted.dependentsOf(user.id()).isEmpty()
+                                    || (!isRetired && hasLargeObjectFor(database, user.id())))) {
                         throw new TarnException(
                                         ErrorCode.OBJECT_NOT_IN_STATE,
                                         "database \"" + definition.name() + "\" refers to role \"" + user
@@ -135,6 +140,26 @@ public final class DatabaseGroup {
             expected.remove(definition.oid());
             synchronize();
         });
+    }
+
+    /** Returns whether a user owns a large object or occurs in its privileges. */
+    private static boolean hasLargeObjectFor(DatabaseContext database, long userId) {
+        try (Pin pin = database.stores.pin()) {
+            DatabaseVersion version = database.pipeline.confirmed();
+            if (!(version.catalog().object(Catalog.LARGE_OBJECTS) instanceof TableDef table)) {
+                return false;
+            }
+            TableVersion data = Objects.requireNonNull(version.table(table.id()));
+            for (Cursor<byte[]> rows = data.rows().cursor(KeyRange.all()); rows.next(); ) {
+                byte[] row = data.largeValues().attach(table, rows.value(), ordinal -> true);
+                Object roles = table.layout().get(row, table.ordinalOf("roles"));
+                if (table.layout().getLong(row, table.ordinalOf("owner")) == userId
+                        || (roles != null && SqlType.elements(roles).contains(userId))) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     /**

@@ -30,14 +30,15 @@ import org.tarndb.storage.catalog.UserDef;
 
 /** The statements that recreate users, owners and privileges. */
 final class AccessScript {
-    /** Runs a GRANT as its grantor. As with pg_dump, that fails if the grantor can no longer use the schema. */
+    /** Runs a GRANT as its grantor, or else as the owner. The grantor may lack the schema, or close a cycle. */
     private static final String GRANT_AS = """
             BEGIN
-                SET ROLE %s;
-                %s;
+                SET ROLE %1$s;
+                %2$s;
                 RESET ROLE;
-            EXCEPTION WHEN insufficient_privilege THEN
-                RAISE WARNING 'omitted the privilege %%: %%', %s, sqlerrm;
+            EXCEPTION WHEN insufficient_privilege OR invalid_grant_operation THEN
+                RAISE WARNING 'the owner grants %%: %%', %3$s, sqlerrm;
+                %2$s;
             END""";
 
     private final Catalog catalog;
