@@ -84,7 +84,8 @@ class PgDumpTest {
     void postgresLoadsPrivilegesThatTheirGrantorCannotGrant() throws Exception {
         String tarn = "jdbc:tarn:" + directory.resolve("db");
         execute(tarn, """
-                CREATE ROLE dump_x; CREATE ROLE dump_y; CREATE ROLE dump_z; SELECT lo_create(1);
+                CREATE ROLE dump_x; CREATE ROLE dump_y; CREATE ROLE dump_z; CREATE ROLE dump_owner;
+                SELECT lo_create(1); ALTER LARGE OBJECT 1 OWNER TO dump_owner;
                 CREATE SCHEMA s; GRANT USAGE ON SCHEMA s TO PUBLIC; CREATE TABLE s.t (n int); CREATE TABLE t (n int)""");
         for (String object : List.of("t", "s.t", "LARGE OBJECT 1")) {
             execute(tarn, """
