@@ -18,6 +18,7 @@ import org.hibernate.exception.internal.SQLStateConversionDelegate;
 import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
 import org.hibernate.exception.spi.ViolatedConstraintNameExtractor;
 import org.hibernate.service.ServiceRegistry;
+import org.hibernate.sql.ast.SqlAstTranslatorFactory;
 import org.hibernate.tool.schema.extract.internal.InformationExtractorJdbcDatabaseMetaDataImpl;
 import org.hibernate.tool.schema.extract.spi.ExtractionContext;
 import org.hibernate.tool.schema.extract.spi.InformationExtractor;
@@ -81,6 +82,11 @@ public class TarnDialect extends PostgreSQLDialect {
         contributions
                 .getFunctionRegistry()
                 .register("timestampadd", new DurationAddFunction(this, contributions.getTypeConfiguration()));
+    }
+
+    @Override
+    public SqlAstTranslatorFactory getSqlAstTranslatorFactory() {
+        return new CheckingTranslatorFactory(super.getSqlAstTranslatorFactory());
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.OptimisticLockException;
@@ -160,6 +161,18 @@ class TarnDialectTest {
                 .map(Arrays::deepToString)
                 .map(row -> row.substring(1, row.length() - 1))
                 .collect(Collectors.joining("; "));
+    }
+
+    /** Hibernate would bind only the city, which is valid JSON here. */
+    @ParameterizedTest
+    @ValueSource(strings = {"address = :a", ":a <> address", "address in (:a)"})
+    void rejectsComparisonOfWholeJsonEmbeddable(String condition) {
+        RuntimeException error = assertThrows(
+                RuntimeException.class,
+                () -> session.createSelectionQuery("from Author where " + condition, Author.class)
+                        .setParameter("a", new Address("1", 150))
+                        .list());
+        assertTrue(String.valueOf(error.getMessage()).contains("compare its attributes"), error::toString);
     }
 
     @Test
