@@ -2,6 +2,7 @@ package org.tarndb.cli;
 
 import org.tarndb.cli.demo.DemoCommand;
 import org.tarndb.cli.shell.ShellCommand;
+import org.tarndb.cli.shell.UndoCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
 import picocli.CommandLine.Command;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Command;
             ServerCommand.class,
             ClusterCommand.class,
             MigrateCommand.class,
+            UndoCommand.class,
             ImportCommand.class,
             DumpCommand.class,
             BackupCommand.Create.class,

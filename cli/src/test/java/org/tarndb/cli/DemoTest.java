@@ -119,10 +119,19 @@ class DemoTest {
         assertTrue(output.lines().allMatch(line -> line.matches("\\p{Print}{0,80}")), output);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"--engine=lsm", "--engine=memory --rate=0"})
+    void undoesMigrationUnderLoadAfterRestart(String option) throws IOException {
+        assertEquals(
+                List.of("migration", "undo"),
+                runDemo(("undo " + option).split(" ", -1)).findValuesAsText("index"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"migrate", "undo"})
     @Tag("slow")
-    void failsIfMigratedRowDiffersFromLedger() {
-        run(1, List.of("demo", "migrate", "--scale=0.001", "--seconds=0", "--tamper"));
+    void failsIfMigratedRowDiffersFromLedger(String scenario) {
+        run(1, List.of("demo", scenario, "--scale=0.001", "--seconds=0", "--tamper"));
         assertTrue(output.contains("PROBLEM  order 34 has values"), output);
     }
 
@@ -177,6 +186,10 @@ class DemoTest {
                 "--crash --url jdbc:tarn:mem:",
                 "--crash --sync-failures 1",
                 "migrate --crash",
+                "undo --crash",
+                "undo --console",
+                "undo --sync-failures 1",
+                "undo --url jdbc:tarn:mem:",
                 "--console --crash",
                 "upgrade",
                 "--sync-failures x",

@@ -13,6 +13,7 @@ import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.cli.support.TemporaryDirectory;
 import org.tarndb.cli.workload.Ledger;
 import org.tarndb.cli.workload.Migration;
+import org.tarndb.cli.workload.MistakenMigration;
 import org.tarndb.cli.workload.OrderIndex;
 import org.tarndb.cli.workload.Orders;
 import org.tarndb.cli.workload.Orders.Schema;
@@ -40,8 +41,8 @@ public final class DemoCommand extends BaseCommand {
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "migrate",
-            description = "Run a migration with a backfill and a table split instead of building indexes.")
+            paramLabel = "migrate|undo",
+            description = "Instead of building indexes, run a migration with a backfill and a table split, or undo a mistaken one.")
     @Nullable
     String scenario;
 
@@ -83,22 +84,25 @@ public final class DemoCommand extends BaseCommand {
     public Integer call() throws SQLException, IOException, InterruptedException {
         options.validate(this);
         require(options.writers > 0, "--writers must be at least 1");
-        require(scenario == null || scenario.equals("migrate"), "unknown demo \"" + scenario + "\"");
+        require(scenario == null || List.of("migrate", "undo").contains(scenario), "unknown demo \"" + scenario + "\"");
         require(
                 !crash || (faults == null && scenario == null && !tamper),
-                "--crash cannot be combined with migrate, --sync-failures or --tamper");
+                "--crash cannot be combined with migrate, undo, --sync-failures or --tamper");
         require(
                 !webConsole || (!crash && faults == null),
                 "--console cannot be combined with --crash or --sync-failures");
+        require(
+                !undoes() || (!webConsole && faults == null), "undo cannot be combined with --console or --sync-failures");
         require(engine == null || List.of("lsm", "memory").contains(engine), "--engine must be lsm or memory");
         if (url != null) {
             require(url.startsWith("jdbc:tarn:"), "--url must start with jdbc:tarn:");
             require(!crash || !url.startsWith(MEMORY_PREFIX), "--crash requires a database on disk");
+            require(!undoes() || !url.startsWith(MEMORY_PREFIX), "undo requires a database on disk");
             require(faults == null || url.startsWith(MEMORY_PREFIX), "--sync-failures requires an in-memory database");
         }
         Console console = console();
         console.println("Generating TPC-H data at scale factor %s", options.scale);
-        boolean migrates = scenario != null || webConsole;
+        boolean migrates = "migrate".equals(scenario) || webConsole;
         Orders orders = new Orders(options.scale, migrates ? Schema.OUTDATED_WITH_LINE_ITEMS : Schema.CURRENT);
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
             Target target = Target.tarn(databaseUrl(directory.path().resolve("db")));
@@ -110,8 +114,12 @@ public final class DemoCommand extends BaseCommand {
         }
     }
 
+    private boolean undoes() {
+        return "undo".equals(scenario);
+    }
+
     private String databaseUrl(Path directory) {
-        boolean onDisk = crash || ("lsm".equals(engine) && faults == null);
+        boolean onDisk = crash || undoes() || ("lsm".equals(engine) && faults == null);
         String address = url != null ? url : onDisk ? "jdbc:tarn:" + directory : MEMORY_PREFIX;
         return sharedUrl(address) + (engine == null ? "" : ";default_engine=" + engine);
     }
@@ -122,12 +130,16 @@ public final class DemoCommand extends BaseCommand {
         if (faults != null) {
             FaultyJournal.install(memoryName(target.url()), faults);
         }
-        try (Workload workload = new Workload(target, options, new Ledger(orders), faults, console)) {
+        Ledger ledger = new Ledger(orders);
+        try (Workload workload = new Workload(target, options, ledger, faults, console)) {
             if (tamper) {
                 workload.tamper();
             }
             if (webConsole) {
                 return List.of(runConsole(workload, target, console));
+            }
+            if (undoes()) {
+                return new MistakenMigration(workload, target, ledger, console).runAndUndo();
             }
             return scenario == null ? workload.buildIndexes(List.of(OrderIndex.values())) : List.of(workload.migrate());
         }

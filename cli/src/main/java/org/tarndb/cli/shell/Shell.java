@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.UUID;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.input.LineEditor;
@@ -146,6 +147,12 @@ final class Shell {
         } else {
             attempt(() -> include(name), null, 0, null);
         }
+    }
+
+    /** Runs a script that a server may have written, and therefore rejects backslash commands. */
+    void runSql(String script, String name) {
+        restrictKey = UUID.randomUUID().toString();
+        runScript(new ScriptReader(LineSource.of(script), null), name);
     }
 
     private void include(String name) throws IOException {

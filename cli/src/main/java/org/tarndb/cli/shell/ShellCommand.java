@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.Signals;
@@ -81,25 +82,31 @@ public final class ShellCommand extends BaseCommand {
     public Integer call() throws SQLException, IOException {
         try (Terminal terminal = openTerminal();
                 Output output = new Output(streams, terminal, format);
-                Client client = new Client(driver(), output)) {
+                Client client = new Client(driver(database, url -> url), output)) {
             Shell shell = new Shell(client, output, LineSource.of(streams.in()), continueOnError);
             if (terminal != null && commands.isEmpty() && files.isEmpty()) {
                 shell.interact(terminal);
                 return ExitCode.OK;
             }
-            Object previousHandler = Signals.register("INT", () -> cancelOrExit(client));
-            try {
-                runScripts(shell);
-            } finally {
-                Signals.unregister("INT", previousHandler);
-            }
+            runCancelable(client, () -> runScripts(shell));
             return shell.exitCode();
         }
     }
 
-    private ShellDriver driver() {
+    /** Runs an action whose statements Ctrl-C cancels. */
+    static void runCancelable(Client client, Shell.Action action) throws SQLException, IOException {
+        Object previousHandler = Signals.register("INT", () -> cancelOrExit(client));
+        try {
+            action.run();
+        } finally {
+            Signals.unregister("INT", previousHandler);
+        }
+    }
+
+    /** Returns the driver for an argument. {@code embedded} adjusts the URL of a database in this process. */
+    static ShellDriver driver(String database, UnaryOperator<DatabaseUrl> embedded) {
         if (!database.matches("(jdbc:)?postgres(ql)?://.*")) {
-            return new EmbeddedDriver(DatabaseUrl.of(database).allowing("*"));
+            return new EmbeddedDriver(embedded.apply(DatabaseUrl.of(database).allowing("*")));
         }
         return ShellDriver.remote(database);
     }

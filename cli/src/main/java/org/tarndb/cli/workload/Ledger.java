@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
@@ -29,6 +30,7 @@ public final class Ledger {
     private final @Nullable OutputStream log;
     private final Map<Long, Optional<OrderValues>> committed = new ConcurrentHashMap<>();
     private final Map<Long, Optional<OrderValues>> pending = new ConcurrentHashMap<>();
+    private final Set<Long> deleted = ConcurrentHashMap.newKeySet();
     private final LongAdder commitCount = new LongAdder();
 
     public Ledger(Orders orders) {
@@ -85,6 +87,9 @@ public final class Ledger {
 
     void commit(long key) throws IOException {
         committed.put(key, Objects.requireNonNull(pending.remove(key)));
+        if (get(key) == null) {
+            deleted.add(key);
+        }
         commitCount.increment();
         append("COMMIT", key);
     }
@@ -113,6 +118,11 @@ public final class Ledger {
     /** Returns whether {@code actual} matches the last committed write or the pending write of a row. */
     boolean allows(long key, @Nullable OrderValues actual) {
         return Objects.equals(actual, get(key)) || Optional.ofNullable(actual).equals(pending.get(key));
+    }
+
+    /** Returns whether a row with this key has ever been deleted. */
+    boolean wasDeleted(long key) {
+        return deleted.contains(key);
     }
 
     /** Returns every key that was loaded or committed, including keys of deleted rows. */

@@ -51,7 +51,7 @@ final class OrderWriter implements AutoCloseable {
     private final Target target;
     private final Ledger ledger;
     private final boolean rollbacksExpected;
-    private final Connection connection;
+    private Connection connection;
     private final SplittableRandom random;
     private final Order template;
     private final List<Long> committedDuplicates = new ArrayList<>();
@@ -73,6 +73,11 @@ final class OrderWriter implements AutoCloseable {
         template = ledger.orders().template();
         // Each writer has a separate range of seeds, above the keys that seed the generated references.
         nextReferenceSeed = (id + 1L) << 48;
+    }
+
+    /** Opens a new connection after {@link #close}. */
+    void reconnect() throws SQLException {
+        connection = target.connect();
     }
 
     void setUniqueIndexState(UniqueIndexState state) {

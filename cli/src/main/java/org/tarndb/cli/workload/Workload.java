@@ -32,6 +32,11 @@ public final class Workload implements AutoCloseable {
         void run(IntConsumer progress) throws SQLException, InterruptedException;
     }
 
+    /** The check of the tables after an operation. */
+    interface Verification {
+        Verifier.Result run() throws SQLException;
+    }
+
     private static final long WRITER_TIMEOUT_SECONDS = 60;
 
     private final Target target;
@@ -39,7 +44,7 @@ public final class Workload implements AutoCloseable {
     private final Ledger ledger;
     private final @Nullable Faults faults;
     private final Console console;
-    private final Connection connection;
+    private Connection connection;
     private final List<OrderWriter> writers = new ArrayList<>();
     private final List<OrderIndex> builtIndexes = new ArrayList<>();
     private boolean warmedUp;
@@ -105,7 +110,7 @@ public final class Workload implements AutoCloseable {
     }
 
     /** Runs a script in one transaction, as Flyway does, and repeats it after an injected failure. */
-    private void runScript(String script, IntConsumer progress) throws SQLException {
+    void runScript(String script, IntConsumer progress) throws SQLException {
         String[] statements = script.strip().split(";", 0);
         while (true) {
             try (Connection migration = target.connect();
@@ -126,6 +131,16 @@ public final class Workload implements AutoCloseable {
         }
     }
 
+    /** Shuts a Tarn database down, and opens it again. */
+    void restart() throws SQLException {
+        target.execute("SHUTDOWN");
+        close();
+        connection = target.connect();
+        for (OrderWriter writer : writers) {
+            writer.reconnect();
+        }
+    }
+
     /** Changes an order without telling the ledger, so that the next verification must fail. */
     public void tamper() throws SQLException {
         target.execute("UPDATE " + target.table() + " SET o_totalprice = o_totalprice + 0.01 WHERE o_orderkey = "
@@ -137,7 +152,7 @@ public final class Workload implements AutoCloseable {
         RunResult result = measure(
                 OrderIndex.UNIQUE.indexName(),
                 true,
-                progress -> executeWithRetry(OrderIndex.UNIQUE.createSql(target), progress));
+                progress -> executeWithRetry(OrderIndex.UNIQUE.createSql(target), progress), this::verify);
         setUniqueIndexState(UniqueIndexState.ABSENT);
         for (OrderWriter writer : writers) {
             writer.deleteCommittedDuplicates();
@@ -182,10 +197,14 @@ public final class Workload implements AutoCloseable {
 
     /** Measures an operation. A failure of the operation or of a writer is reported in the result. */
     public RunResult measure(String name, Operation operation) throws SQLException, InterruptedException {
-        return measure(name, false, operation);
+        return measure(name, operation, this::verify);
     }
 
-    private RunResult measure(String name, boolean expectFailure, Operation operation)
+    RunResult measure(String name, Operation operation, Verification verification) throws SQLException, InterruptedException {
+        return measure(name, false, operation, verification);
+    }
+
+    private RunResult measure(String name, boolean expectFailure, Operation operation, Verification verification)
             throws SQLException, InterruptedException {
         WriteStatistics statistics = new WriteStatistics();
         CountDownLatch stop = new CountDownLatch(1);
@@ -215,10 +234,10 @@ public final class Workload implements AutoCloseable {
                 expectFailure,
                 statistics,
                 timing.faults(),
-                verify());
+                verification.run());
     }
 
-    private Verifier.Result verify() throws SQLException {
+    Verifier.Result verify() throws SQLException {
         Verifier.Result rows = Verifier.verify(target, ledger, builtIndexes);
         List<String> problems = new ArrayList<>(rows.problems());
         if (migrated) {
@@ -289,7 +308,7 @@ public final class Workload implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        try (connection) {
+        try (Connection first = connection) {
             for (OrderWriter writer : writers) {
                 writer.close();
             }
