@@ -120,6 +120,25 @@ class RemoteShellTest {
     }
 
     @Test
+    void undoesMigration() {
+        String setup = """
+                CREATE TABLE undone (id int PRIMARY KEY, v text NOT NULL);
+                INSERT INTO undone VALUES (1, 'one');
+                SET online_ddl = require;
+                ALTER TABLE undone DROP v;
+                INSERT INTO undone VALUES (4711);
+                """;
+        assertEquals(0, ShellRun.of(setup, address).exitCode());
+        assertTrue(ShellRun.ofUndo(address, "--list").out().contains("ALTER TABLE undone DROP v"));
+        ShellRun conflict = ShellRun.ofUndo(address, "--apply");
+        assertEquals(1, conflict.exitCode());
+        assertTrue(conflict.err().contains("4711"), conflict.err());
+        ShellRun.of("DELETE FROM undone WHERE id = 4711", address);
+        assertEquals("The undo is committed.\n", ShellRun.ofUndo(address, "--apply").err());
+        assertEquals("id,v\n1,one\n", ShellRun.of("TABLE undone", "--format=csv", address).out());
+    }
+
+    @Test
     void reportsWrongPassword() {
         ShellRun run = ShellRun.of("", address.replace("ss+", ""));
         assertEquals(1, run.exitCode());

@@ -37,6 +37,8 @@ enum Suite {
     BULK,
     /** Backfills and a table copy beside two writers, each run once on synced files with default caches. */
     MIGRATIONS,
+    /** Cut-overs with and without a restore point, and the undo of backfills beside two writers, on synced files. */
+    UNDO,
     /** Transfers without a warm-up, a counter beside a large value, and checkpoints of many tables, on unsynced files. */
     SHORT,
     /** Loads, scans, reads and commits on synced files with a small cache, to compare TARN with TARN_ENCRYPTED. */
@@ -54,7 +56,7 @@ enum Suite {
         return switch (this) {
             case MEMORY, PLANNING, TEST_RUN, ONLINE_DDL, STAT_STATEMENTS -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT, STREAMS -> Engine.Storage.FILE;
-            case SYNC, TPCC_SYNC, BULK, MIGRATIONS, ENCRYPTION, REPORTS -> Engine.Storage.SYNCED_FILE;
+            case SYNC, TPCC_SYNC, BULK, MIGRATIONS, UNDO, ENCRYPTION, REPORTS -> Engine.Storage.SYNCED_FILE;
         };
     }
 
@@ -62,6 +64,7 @@ enum Suite {
         if (this == SEARCH
                 || this == BULK
                 || this == MIGRATIONS
+                || this == UNDO
                 || this == SHORT
                 || this == TEST_RUN
                 || this == ONLINE_DDL
@@ -87,7 +90,7 @@ enum Suite {
             case STREAMS -> engine == Engine.TARN || engine == Engine.POSTGRESQL;
             case REPORTS -> engine.isTarn() || engine == Engine.POSTGRESQL || engine == Engine.DUCKDB;
             case ENCRYPTION -> engine.isTarn();
-            case ONLINE_DDL, STAT_STATEMENTS -> engine == Engine.TARN;
+            case ONLINE_DDL, STAT_STATEMENTS, UNDO -> engine == Engine.TARN;
             default -> engine != Engine.POSTGRESQL;
         };
     }
@@ -114,6 +117,7 @@ enum Suite {
                 case SEARCH -> new Search(trial, connection).run();
                 case BULK -> new LargeStatements(trial, connection).run();
                 case MIGRATIONS -> new DataMigrations(trial, connection).run();
+                case UNDO -> new DataMigrations(trial, connection).runUndos();
                 case SHORT -> new ShortWrites(trial, connection).run();
                 case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();

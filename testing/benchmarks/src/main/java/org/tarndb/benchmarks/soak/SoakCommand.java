@@ -22,8 +22,8 @@ public final class SoakCommand extends BaseCommand {
     @Option(names = "--minutes", paramLabel = "N", description = "Duration of the run (default: 60).")
     double minutes = 60;
 
-    @Option(names = "--kills", paramLabel = "N", description = "Kills, of which the last ends the run (default: 18).")
-    int kills = 18; // One for each maintenance step.
+    @Option(names = "--kills", paramLabel = "N", description = "Kills, of which the last ends the run (default: 21).")
+    int kills = 21; // One for each maintenance step.
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed of the kills and the transaction mix (default: 1).")
     long seed = 1;

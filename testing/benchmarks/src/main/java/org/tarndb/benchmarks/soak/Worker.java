@@ -59,12 +59,19 @@ record Worker(Bank bank, String properties) {
                     try {
                         task.call();
                     } catch (Throwable e) {
-                        e.printStackTrace();
-                    } finally {
-                        Runtime.getRuntime().halt(FAILURE);
+                        fail(e);
                     }
                 })
                 .start();
+    }
+
+    /** Prints an error and ends the process. */
+    static void fail(Throwable error) {
+        try {
+            error.printStackTrace();
+        } finally {
+            Runtime.getRuntime().halt(FAILURE);
+        }
     }
 
     private Connection connect() throws SQLException {
@@ -96,7 +103,7 @@ record Worker(Bank bank, String properties) {
         if (!errors.isEmpty()) {
             throw new IllegalStateException("a resumed job failed: " + errors);
         }
-        List<Step> steps = steps(connection);
+        List<Step> steps = steps(connection, new Replica(bank, connect()));
         while (true) {
             long due = System.nanoTime();
             for (Step step : steps) {
@@ -111,7 +118,7 @@ record Worker(Bank bank, String properties) {
     }
 
     /** Returns one maintenance cycle, which can start in any state that a kill leaves. */
-    private List<Step> steps(Connection connection) {
+    private List<Step> steps(Connection connection, Replica replica) {
         String shop = bank.publications().toString();
         StringBuilder expire = new StringBuilder();
         for (String table : Bank.TABLES) {
@@ -148,6 +155,13 @@ record Worker(Bank bank, String properties) {
                         UPDATE account SET place = ARRAY[sin(id), cos(id), sin(7 * id)];
                         ALTER TABLE account ALTER place SET NOT NULL;
                         COMMIT"""),
+                sql(connection, "mistake", """
+                        BEGIN;
+                        SET LOCAL online_ddl = require; SET LOCAL online_dml = on;
+                        UPDATE account SET region = 'us';
+                        ALTER TABLE account DROP place;
+                        COMMIT"""),
+                new Step("undo", () -> undo(connection)),
                 sql(connection, "vector-index", "CREATE INDEX ON account USING hnsw (place vector_l2_ops) ONLINE"),
                 sql(
                         connection,
@@ -166,11 +180,22 @@ record Worker(Bank bank, String properties) {
                         "PUBLISH TABLE %s TO '%s' WITH (manifest_store = 'main')"
                                 .formatted(String.join(", ", Bank.TABLES), shop)),
                 sql(connection, "expire", expire.toString()),
+                new Step("stream", replica::awaitCurrent),
                 new Step("restore", () -> restore(connection)));
     }
 
     private static Step sql(Connection connection, String name, String sql) {
         return new Step(name, () -> Bank.execute(connection, sql));
+    }
+
+    private Void undo(Connection connection) throws SQLException {
+        Bank.execute(connection, Bank.execute(connection, "SELECT tarn_undo()").get(0));
+        Teller.expect(
+                connection,
+                "SELECT count(*) FROM account"
+                        + " WHERE region = 'eu' AND place = ARRAY[sin(id), cos(id), sin(7 * id)]::vector",
+                bank.accounts());
+        return null;
     }
 
     private static Void findNearest(Connection connection) throws SQLException {

@@ -11,7 +11,10 @@
  *   <li><b>Maintenance.</b> In each cycle, the worker drops and rebuilds a plain, a unique, an inverted and two vector
  *       indexes, three columns, a check and a foreign key. It backfills one column and changes the type of another
  *       twice. It also creates, checks and restores an incremental backup, publishes all tables to Iceberg, and expires
- *       old versions. The journal is archived continuously.
+ *       old versions. It overwrites one column and drops another by mistake, undoes that, and checks their values. The
+ *       journal is archived continuously.
+ *   <li><b>Change stream.</b> A subscription in the worker copies the balances, and compares them with the streamed
+ *       commit counts after each transaction. Each life starts with a new snapshot.
  *   <li><b>Kills.</b> The supervisor sends SIGKILL at seeded times, each aimed at a different maintenance step. A
  *       restart hides leaks in the process, so one <i>life</i> of the worker takes half of the run.
  *   <li><b>Verification.</b> The number of commits of each writer determines all rows, so the supervisor computes them
