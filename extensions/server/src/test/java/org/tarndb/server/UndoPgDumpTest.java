@@ -25,7 +25,7 @@ class UndoPgDumpTest {
     @Test
     void restoresDump(@TempDir Path directory) throws IOException, SQLException {
         try (TestServer server = new TestServer(directory.resolve("db") + ";listen=0;sync=off");
-                Connection connection = server.connect();
+                Connection connection = server.connect("");
                 Statement statement = connection.createStatement()) {
             statement.execute(Files.readString(CASES.resolve("schema.sql")));
             statement.execute("SET online_ddl = prefer; SET online_dml = on");

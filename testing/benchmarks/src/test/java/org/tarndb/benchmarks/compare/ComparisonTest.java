@@ -113,15 +113,16 @@ class ComparisonTest {
                 Files.readString(output.resolve("comparison.md")).contains("| Geometric mean of the queries | ms |"));
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"migrations, Table copy", "undo, 'Overwritten column, undo'"})
     @Tag("slow")
-    void measuresDataMigrations(@TempDir Path output) throws IOException {
+    void measuresDataMigrations(String suite, String workload, @TempDir Path output) throws IOException {
         StringWriter console = new StringWriter();
         int exitCode = Commands.create(new CompareCommand())
                 .setOut(new PrintWriter(console))
-                .execute("--suite=migrations", "--engine=tarn", "--rows=3000", "--seconds=0.001", "--output=" + output);
+                .execute("--suite=" + suite, "--engine=tarn", "--rows=3000", "--seconds=0.001", "--output=" + output);
         assertEquals(0, exitCode, console::toString);
-        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Table copy, slowest write | ms |"));
+        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| " + workload + ", slowest write | ms |"));
     }
 
     @Test
