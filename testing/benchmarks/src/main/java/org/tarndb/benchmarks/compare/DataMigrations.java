@@ -64,7 +64,7 @@ record DataMigrations(Trial trial, Connection connection) {
         double[][] millis = new double[2][CUT_OVERS];
         writers(List.of(WRITE_USER)).measure((long) trial.millis, () -> {
             for (int turn = 0; turn < 2 * CUT_OVERS; turn++) {
-                execute("SET DATABASE RESTORE_POINTS " + (turn % 2 == 0 ? "0" : "INTERVAL '1' DAY"));
+                execute("SET DATABASE RESTORE_POINT_RETENTION " + (turn % 2 == 0 ? "'0'" : "'1 day'"));
                 execute("ALTER TABLE users ADD spare int");
                 execute("BEGIN; ALTER TABLE users DROP spare");
                 long startNanos = System.nanoTime();
