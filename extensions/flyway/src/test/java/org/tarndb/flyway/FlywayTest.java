@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -78,6 +79,32 @@ class FlywayTest {
             flyway.clean();
             assertNull(execute("SHOW TABLES"));
         }
+    }
+
+    /** The steps of docs/guide/undo.md. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void undoLeavesHistoryForUserToRepair(boolean replacesFile) throws Exception {
+        String create = CUSTOMER + "INSERT INTO customer (email) VALUES ('A'), ('B')";
+        Flyway flyway = configure(create, "UPDATE customer SET email = NULL", "CREATE TABLE later (a int)")
+                .dataSource(url + ";online_ddl=require", null, null)
+                .target("2")
+                .load();
+        flyway.migrate();
+        execute(Objects.requireNonNull(execute("SELECT tarn_undo()")));
+        assertEquals(0, flyway.migrate().migrationsExecuted);
+        assertEquals("AB", execute("SELECT string_agg(email, '' ORDER BY id) FROM customer"));
+
+        if (replacesFile) {
+            execute("DELETE FROM flyway_schema_history WHERE version = '2'");
+        }
+        flyway = configure(create, replacesFile ? "UPDATE customer SET email = lower(email)" : "").load();
+        if (!replacesFile) {
+            assertThrows(FlywayException.class, flyway::migrate);
+            flyway.repair();
+        }
+        assertEquals(replacesFile ? 2 : 1, flyway.migrate().migrationsExecuted);
+        assertEquals(replacesFile ? "ab" : "AB", execute("SELECT string_agg(email, '' ORDER BY id) FROM customer"));
     }
 
     @Test

@@ -115,6 +115,27 @@ class LiquibaseTest {
         Scope.child(Scope.Attr.resourceAccessor, new DirectoryResourceAccessor(directory), () -> update("log.yaml"));
     }
 
+    /** The steps of docs/guide/undo.md. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void undoLeavesHistoryForUserToRepair(boolean replacesChangeSet, @TempDir Path directory) throws Exception {
+        String first = "- changeSet: {id: 1, author: a, changes: [sql: {sql: CREATE TABLE t AS SELECT 1 AS n}]}\n";
+        String second = "- changeSet: {id: 2, author: a, changes: [sql: {sql: UPDATE t SET n = %s}]}\n";
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("ALTER DATABASE tarn SET online_ddl = require");
+            updateWith(directory, first + second.formatted("0"));
+            assertEquals(List.of("0"), query("TABLE t"));
+            statement.execute(query("SELECT tarn_undo()").get(0));
+            updateWith(directory, first + second.formatted("0"));
+            assertEquals(List.of("1"), query("TABLE t"));
+
+            statement.execute("DELETE FROM databasechangelog WHERE id = '2' AND author = 'a'");
+            updateWith(directory, replacesChangeSet ? first + second.formatted("n + 1") : first);
+            assertEquals(List.of(replacesChangeSet ? "2" : "1"), query("TABLE t"));
+        }
+    }
+
     @Test
     void rollsBackChanges() throws Exception {
         update("reversible.yaml");
