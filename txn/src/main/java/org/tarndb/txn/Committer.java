@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.shared.RunningMigration;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class Committer {
         this.transaction = transaction;
         this.state = transaction.state();
 
-        this.journalsOutcome = journalsOutcome;
+        this.journalsOutcome = journalsOutcome || transaction.recorded != null;
     }
 
     /** Commits, and ends the transaction even on failure. */
@@ -84,6 +85,9 @@ final class Committer {
                 awaitConfirmed(commit, own);
             }
             committed = true;
+if (transaction.recorded != null) {
+transaction.recorded.onCommitted();
+}
             if (commit != null) {
                 transaction.unpin();
                 context.afterCommit(changes, before);
@@ -179,7 +183,7 @@ final class Committer {
         }
         if (!transaction.hasChanges()) {
             return journalsOutcome
-                    ? context.pipeline.prepare(state.changes(), transaction.durability(), state)
+                    ? context.pipeline.prepare(withOutcome(state.changes()), transaction.durability(), state)
                     : lastPendingRead();
         }
         if (context.pipeline.isReplicated()) {
@@ -203,7 +207,7 @@ final class Committer {
                 CommitEffects.requireStreamable(tip, state.changes().catalogChanges(), state.operations());
                 return ChangesPreparation.prepare(
                         context.pipeline,
-                        state.changes().withOperations(state.operations(), state.startId()),
+                        withOutcome(state.changes()).withOperations(state.operations(), state.startId()),
                         transaction.durability(),
                         state,
                         state.views().reads(),
@@ -218,7 +222,13 @@ final class Committer {
         }
     }
 
-    /** Throws the error of a preparation unless a registration since a catalog may have caused it. */
+    /** Adds the outcome and the restore point of a migration. */
+private Changes withOutcome(Changes changes) {
+RunningMigration migration = transaction.recorded;
+return migration == null ? changes : migration.complete(changes, state.owner());
+}
+
+/** Throws the error of a preparation unless a registration since a catalog may have caused it. */
     private void requireRegistrationSince(Catalog checked, TarnException error) {
         state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
         if (ConcurrentRegistrations.between(

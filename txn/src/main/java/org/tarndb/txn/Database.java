@@ -1,5 +1,10 @@
 package org.tarndb.txn;
 
+import java.util.HashSet;
+import org.tarndb.txn.shared.MigrationHistory;
+import org.tarndb.txn.capture.MigrationLog;
+import org.tarndb.storage.catalog.RestorePoint;
+import java.util.Set;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +118,7 @@ public final class Database implements AutoCloseable {
 
     /** Returns the newest confirmed version without the state that a copy must not share. Requires a pin. */
     DatabaseVersion versionToCopy() {
-        DatabaseVersion version = ChangeLog.withoutSlots(sequences().withCurrentPositions(confirmedVersion()));
+        DatabaseVersion version = MigrationLog.without(ChangeLog.withoutSlots(sequences().withCurrentPositions(confirmedVersion())));
         Catalog catalog = version.catalog().withoutArchive();
         for (String publication : catalog.publications().keySet()) {
             catalog = catalog.withoutPublication(publication);
@@ -304,7 +309,32 @@ public final class Database implements AutoCloseable {
         return runtime.slots;
     }
 
-    /** Returns the versions retained for time travel. */
+    public MigrationHistory migrations() {
+return runtime.context.migrations;
+}
+
+/**
+ * Releases the restore point of a migration, or all for null, and rewrites the files that may still have the values
+ * which it has dropped or overwritten. The old files are deleted once no reader uses them.
+ *
+ * @param erasesText whether to also remove the statements and error messages from the history
+ * @return the number of restore points that existed
+ */
+public int purgeRestorePoints(@Nullable Long migrationId, boolean erasesText, Cancellation cancellation) {
+if (runtime.journal != null) {
+runtime.journal.startNewFile();
+}
+List<RestorePoint> points = migrations().release(migrationId, erasesText);
+Set<Long> ids = new HashSet<>(List.of(confirmedVersion().catalog().historyId()));
+points.forEach(point -> ids.addAll(point.tableIds()));
+dump();
+// Without a restore point, the affected tables are unknown.
+compact(table -> migrationId == null || points.isEmpty() || ids.contains(table.id()), cancellation);
+checkpoint();
+return points.size();
+}
+
+/** Returns the versions retained for time travel. */
     public VersionHistory history() {
         return runtime.history;
     }

@@ -75,7 +75,7 @@ final class MemoryTableLimit implements CommitPipeline.Limit {
         if (table == null
                 || stores.engineOf(table) != TableEngine.MEMORY
                 // On its own node, a shadow table shares its rows with a table or with the result of a stage.
-                || (!replicated && version.catalog().shadows().contains(table))) {
+                || (!replicated && version.catalog().object(table.id()) == null)) {
             return 0;
         }
         TableVersion data = version.table(table.id());

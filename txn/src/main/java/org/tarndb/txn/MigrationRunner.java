@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.txn.shared.RunningMigration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -87,14 +89,18 @@ public final class MigrationRunner {
      * @return null if the statement reads no rows, in which case it takes effect when this transaction commits
      * @throws BlockingRequiredException if no job can do the work
      */
-    public @Nullable Job startJob(
-            String description, Cancellation cancellation, JobSettings settings, StatementBody<?> ddl) {
-        return transaction
+    public @Nullable Job startJob(String description, Cancellation cancellation, JobSettings settings, StatementBody<?> ddl) {
+return startJob(description, cancellation, settings, null, ddl);
+}
+
+/** Starts a job that has an entry in the history of migrations, unless its origin is null. */
+public @Nullable Job startJob(String description, Cancellation cancellation, JobSettings settings, MigrationEntry.@Nullable Origin origin, StatementBody<?> ddl) {
+return transaction
                 .execute(
                         description,
                         cancellation,
                         scope -> Optional.ofNullable(
-                                migration().jobs().start(scope.statement(), settings, () -> ddl.run(scope))))
+                                migration().jobs().start(scope.statement(), settings, origin, () -> ddl.run(scope))))
                 .orElse(null);
     }
 
@@ -143,6 +149,10 @@ public final class MigrationRunner {
      */
     public void executeJob(StatementJob job, Cancellation cancellation, LongSupplier backfill) {
         migration().setJob(job);
+RunningMigration recorded = state.context().migrations.ofJob(job.id());
+if (recorded != null) {
+transaction.setRecorded(recorded);
+}
         job.setAbortSignal(state.abortSignal());
         if (job.request().isDdl()) { // A table with a job rejects DDL.
             state.setChanges(state.changes().with(job.completion()));
@@ -212,7 +222,12 @@ public final class MigrationRunner {
         transaction.guarded(cancellation, () -> migration().cutOverToRead(cancellation));
     }
 
-    public boolean hasChangedSchema() {
+    /** Returns whether the transaction has changed a definition other than that of a temporary object. */
+public boolean hasChangedSharedSchema() {
+return state.changes().definesSharedObject(state.context().pipeline.tip().catalog());
+}
+
+public boolean hasChangedSchema() {
         return !state.recentChanges().catalogChanges().isEmpty()
                 || !state.deferred().isEmpty();
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.shared.RunningMigration;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -43,7 +44,10 @@ public final class Transaction {
     private final StatementRunner statements;
     private @Nullable MigrationRunner migrations;
 
-    private Pin pin;
+    /** The migration whose outcome the commit records, or null. */
+@Nullable RunningMigration recorded;
+
+private Pin pin;
     private boolean exportsSnapshots;
     private Durability durability = Durability.DEFAULT;
 
@@ -87,7 +91,17 @@ public final class Transaction {
         return migrations;
     }
 
-    /** Returns the ID, which is unique within the database across restarts. {@link #discloseId} may replace it. */
+    public boolean isRecorded() {
+return recorded != null;
+}
+
+/** Makes the commit record a migration as committed, with its restore point. The caller records any other end. */
+public void setRecorded(RunningMigration migration) {
+recorded = migration;
+state.owner().resetAbandonedWaits();
+}
+
+/** Returns the ID, which is unique within the database across restarts. {@link #discloseId} may replace it. */
     public TransactionId id() {
         return state.id();
     }
@@ -497,6 +511,9 @@ public final class Transaction {
     }
 
     private void undo() {
+if (recorded != null) {
+recorded.measureWaits(state.owner());
+}
         state.clear();
         state.decideNotifications(false);
         removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.RowSecurity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +71,15 @@ public record RequiredPrivileges(
                             .map(ordinal -> ObjectAddress.column(object, ordinal)));
         }
 
-        private boolean isHeldBy(Authorizer user) {
+        /**
+ * Returns whether AS OF reads a dropped table whose owner's privileges the user has. With row-level security, only
+ * an administrator may read it, because its policies are gone.
+ */
+private boolean isDroppedTableOf(Authorizer user) {
+return earlier != null && user.catalog().object(object.id()) == null && !RowSecurity.of(object).enabled() && user.inherits(earlier.ownerOf(object));
+}
+
+private boolean isHeldBy(Authorizer user) {
             return user.has(object, privilege) || user.has(object, privilege, columnNames());
         }
 
@@ -113,7 +122,10 @@ public record RequiredPrivileges(
                 if (suppliedNames && required.isNamed) {
                     user.requireUsage(required.object);
                 }
-                if (!required.isHeldBy(holder)) {
+                if (required.isDroppedTableOf(holder)) {
+continue;
+}
+if (!required.isHeldBy(holder)) {
                     throw Authorizer.denied(required.object);
                 }
                 if (!required.wasHeldBy(holder)) {

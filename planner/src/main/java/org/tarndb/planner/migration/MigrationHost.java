@@ -42,7 +42,10 @@ public interface MigrationHost {
     /** Sends a warning, even during a replay. */
     void warn(String message);
 
-    // The transaction
+    /** Adds the transaction to the history of migrations, unless it is there. */
+void record();
+
+// The transaction
 
     /** Returns the transaction that several statements share, or null. */
     @Nullable

@@ -46,7 +46,9 @@ public final class SessionMigration implements MigrationSession {
     private final BlockingChecks rules;
     private final StagePlanner stages;
     private final StageChoice choice;
-    /** Whether a function has changed the session, for example with {@code set_config}. */
+    private boolean isStartingJob;
+
+/** Whether a function has changed the session, for example with {@code set_config}. */
     private boolean hasEffects;
     /** Whether {@code now()} must stay the same, because the client or a statement that no replay can reach has it. */
     private boolean isTimeFixed;
@@ -466,6 +468,23 @@ public final class SessionMigration implements MigrationSession {
     // The start of a migration
 
     @Override
+public void beforeChange() {
+if (host.settings().onlineDdl() != OnlineDdl.OFF && !host.isJob() && !isStartingJob) {
+host.record();
+}
+}
+
+/** Runs the ONLINE form of a statement, whose job has its own entry in the history. */
+public <T> T startingJob(Supplier<T> start) {
+isStartingJob = true;
+try {
+return start.get();
+} finally {
+isStartingJob = false;
+}
+}
+
+@Override
     public void beforeStart(long objectId) {
         if (wouldRestage(Set.of(objectId))) {
             fallback.restage();

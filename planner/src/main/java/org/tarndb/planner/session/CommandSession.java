@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.planner.migration.SessionMigration;
 import static org.tarndb.planner.session.StatementExecutor.NO_TIMEOUT;
 
 import java.util.List;
@@ -140,7 +142,10 @@ final class CommandSession implements SessionControl {
     public void write(Consumer<StatementScope> body) {
         int notices = session.sentNotices().position();
         write(false, body, (transaction, sql, cancellation, attempt) -> {
-            // An auto-commit statement reads one version, and no later statement depends on its reads.
+            if (session.settings().onlineDdl() != OnlineDdl.OFF) {
+transaction.migrations().migration(); // It reports the first change to the history, even a blocking one.
+}
+// An auto-commit statement reads one version, and no later statement depends on its reads.
             transaction
                     .migrations()
                     .setOnlineDdl(onlineDdl() != OnlineDdl.OFF
@@ -195,9 +200,24 @@ final class CommandSession implements SessionControl {
 
     @Override
     public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
-        TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) ->
-                Optional.ofNullable(transaction.migrations().startJob(sql, cancellation, limit(settings), attempt));
-        return write(true, ddl, start).orElse(null);
+        TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) -> {
+Job job = transaction.migrations().startJob(sql, cancellation, limit(settings), origin(), attempt);
+if (job == null && transaction.migrations().hasChangedSharedSchema()) {
+session.transaction().recorder().start(transaction, session.settings());
+}
+return Optional.ofNullable(job);
+};
+SessionMigration migration = session.migrationInUse();
+return (migration == null ? write(true, ddl, start) : migration.startingJob(() -> write(true, ddl, start))).orElse(null);
+}
+
+@Override
+public MigrationEntry.@Nullable Origin origin(TableDef table) {
+return table.name().isTemporary() ? null : origin();
+}
+
+private MigrationEntry.Origin origin() {
+return MigrationRecorder.originOf(session.settings(), List.of(parsed.sql()));
     }
 
     @Override
@@ -205,13 +225,13 @@ final class CommandSession implements SessionControl {
         if (session.nested().isNested() || table.name().isTemporary()) {
             throw new BlockingRequiredException("The job of a partitioned table needs a session of its own.");
         }
-        return database().jobs().startStatement(table, jobs().request(false, indexName), settings, cancellation());
+        return database().jobs().startStatement(table, jobs().request(false, indexName), settings, origin(), cancellation());
     }
 
     @Override
     public Job startStatement(OnlineDml statement, TableDef table, JobSettings settings) {
         StatementJobDef.Request request = jobs().request(statement);
-        return database().jobs().startStatement(table, request, settings, cancellation());
+        return database().jobs().startStatement(table, request, settings, origin(), cancellation());
     }
 
     @Override

@@ -105,7 +105,8 @@ final class MonitoringViews {
                 limbo(),
                 cluster(),
                 database(),
-                indexProgress(),
+                MigrationsView.create(database),
+indexProgress(),
                 ActivityView.create());
     }
 

@@ -50,7 +50,15 @@ public final class AccessControl {
         return databaseOid == other.databaseOid && shared.equals(other.shared) && acls.hasSameEntries(other.acls);
     }
 
-    public SharedCatalog shared() {
+    AddressMap<Acl> acls() {
+return acls;
+}
+
+AccessControl withAcls(AddressMap<Acl> changed) {
+return new AccessControl(shared, databaseOid, changed);
+}
+
+public SharedCatalog shared() {
         return shared;
     }
 

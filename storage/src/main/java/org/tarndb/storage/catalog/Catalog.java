@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.tree.IdMap;
+import java.util.Set;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,7 +74,10 @@ public final class Catalog implements NameSource {
     volatile Map.@Nullable Entry<SearchPath, List<String>> latestLookupOrder;
     /** A token that only catalogs with {@linkplain #hasSameDefinitions the same definitions} share. */
     private volatile Object definitions = new Object();
-    /** The last result of {@link #after}. */
+    /** The last argument and result of {@link #withUnusableIndexes}. */
+private volatile Map.@Nullable Entry<Set<Long>, Catalog> withoutIndexes;
+
+/** The last result of {@link #after}. */
     private volatile @Nullable Successor successor;
 
     /** A function that returns equivalent results for the same catalog, and has no other effect. */
@@ -174,8 +179,8 @@ public final class Catalog implements NameSource {
     }
 
     /**
-     * Returns the tables that hold the rows of unfinished backfills and of change streams. They are stored like other tables, but are not
-     * schema objects.
+     * Returns the tables that hold the rows of unfinished backfills, change streams and restore points, and the history
+     * of migrations. They are stored like other tables, but are not schema objects.
      */
     public List<TableDef> shadows() {
         return graph.shadows().values();
@@ -194,7 +199,63 @@ public final class Catalog implements NameSource {
                 streams);
     }
 
-    /** Returns the {@link #tables} followed by the {@link #shadows}. */
+    /** Returns the ID of the shadow table that holds the history of migrations, or 0 if there has been none. */
+public long historyId() {
+return graph.migrations().historyId();
+}
+
+/** Returns the restore points in commit order, including any that have expired but are not released yet. */
+public List<RestorePoint> restorePoints() {
+return graph.migrations().points();
+}
+
+public Catalog withMigrations(long historyId, List<RestorePoint> points) {
+ObjectGraph changed = graph.withStorage(graph.shadows(), new ObjectGraph.Migrations(historyId, List.copyOf(points)));
+return new Catalog(schemas, changed, lastObjectId, properties, publications, comments, access, streams);
+}
+
+/** Returns whether a shadow table holds the history of migrations, or belongs to a restore point. */
+public boolean isOfMigrations(TableDef shadow) {
+return shadow.id() == historyId() || RestorePoint.owns(shadow);
+}
+
+/** Returns a copy without shadow tables, restore points and the change log. Takes constant time. */
+public Catalog definitionsOnly() {
+return withDefinitions(rest(), graph, comments, access.acls());
+}
+
+/** Returns a catalog that has only the specified definitions. */
+Catalog withDefinitions(CatalogDifference.Rest rest, ObjectGraph objects, AddressMap<String> newComments, AddressMap<Acl> acls) {
+return new Catalog(rest.schemas() instanceof NavigableMap<String, Long> sorted ? sorted : new TreeMap<>(rest.schemas()), objects.withStorage(IdMap.empty(), ObjectGraph.Migrations.NONE), lastObjectId, rest.properties(), rest.publications(), newComments, rest.access().withAcls(acls), new ChangeStreams(rest.streamed(), 0, 0, false));
+}
+
+CatalogDifference.Rest rest() {
+return new CatalogDifference.Rest(schemas, properties, publications, streams.publications(), access.withAcls(AddressMap.of(Map.of())));
+}
+
+ObjectGraph graph() {
+return graph;
+}
+
+AddressMap<String> commentMap() {
+return comments;
+}
+
+/** Returns a catalog in which queries cannot use the indexes of some tables. Reuses the previous result. */
+public Catalog withUnusableIndexes(Set<Long> tableIds) {
+Map.Entry<Set<Long>, Catalog> known = withoutIndexes;
+if (known == null || !known.getKey().equals(tableIds)) {
+Catalog result = this;
+for (long id : tableIds) {
+result = result.withIndexState(id, IndexState.BUILDING, index -> true);
+}
+known = Map.entry(Set.copyOf(tableIds), result);
+withoutIndexes = known;
+}
+return known.getValue();
+}
+
+/** Returns the {@link #tables} followed by the {@link #shadows}. */
     public Collection<TableDef> storedTables() {
         return graph.shadows().isEmpty()
                 ? tables()
@@ -227,14 +288,17 @@ public final class Catalog implements NameSource {
             }
         }
         return other.idsNotSharedWith(this).stream().allMatch(id -> object(id) != null)
-                && streams.ownsAll(shadows())
-                && other.streams.ownsAll(other.shadows())
+                && !hasBackfill() && !other.hasBackfill()
                 && schemas.equals(other.schemas)
                 && properties.equals(other.properties)
                 && hasSameCommentsAndPrivileges(other);
     }
 
-    public boolean hasSameCommentsAndPrivileges(Catalog other) {
+    private boolean hasBackfill() {
+return shadows().stream().anyMatch(shadow -> !streams.ownsTable(shadow.id()) && !isOfMigrations(shadow));
+}
+
+public boolean hasSameCommentsAndPrivileges(Catalog other) {
         return comments.hasSameEntries(other.comments) && access.hasSameEntries(other.access);
     }
 

@@ -27,7 +27,7 @@ public final class CatalogCodec {
             @Stored(8) List<Long> schemaIds,
             @Stored(9) Map<Long, List<String>> arrayNames,
             @Stored(10) List<TableDef> shadows,
-            @Stored(value = 102, nullable = true) @Nullable ChangeStreams streams)
+            @Stored(value = 102, nullable = true) @Nullable ChangeStreams streams, @Stored(104) long historyId, @Stored(105) List<RestorePoint.StoredPoint> restorePoints)
             implements Supplier<Catalog> {
         StoredCatalog(Catalog catalog) {
             this(
@@ -41,7 +41,7 @@ public final class CatalogCodec {
                     catalog.schemas().stream().map(catalog::schemaId).toList(),
                     catalog.irregularArrayNames(),
                     catalog.shadows(),
-                    catalog.streams().equals(ChangeStreams.NONE) ? null : catalog.streams());
+                    catalog.streams().equals(ChangeStreams.NONE) ? null : catalog.streams(), catalog.historyId(), RestorePoint.encode(catalog));
         }
 
         @Override
@@ -56,7 +56,7 @@ public final class CatalogCodec {
             for (TableDef shadow : shadows) {
                 graph = graph.withShadow(shadow);
             }
-            return new Catalog(
+            Catalog catalog = new Catalog(
                     ids,
                     graph,
                     lastObjectId,
@@ -65,7 +65,8 @@ public final class CatalogCodec {
                     AddressMap.of(comments),
                     access,
                     Objects.requireNonNullElse(streams, ChangeStreams.NONE));
-        }
+return catalog.withMigrations(historyId, RestorePoint.decode(restorePoints, catalog));
+}
     }
 
     private CatalogCodec() {}

@@ -58,9 +58,7 @@ public record ChangeStreams(
                 .orElse(0);
     }
 
-    boolean ownsAll(List<TableDef> shadows) {
-        return shadows.stream().allMatch(shadow -> ownsTable(shadow.id()));
-    }
+    
 
     public ChangeStreams withCapturing(boolean value) {
         return new ChangeStreams(publications, logId, secondLogId, value);

@@ -95,6 +95,11 @@ public final class FileJournal implements Journal {
     }
 
     @Override
+public void startNewFile() {
+worker.endSegment();
+}
+
+@Override
     public long sizeBytes() {
         return worker.sizeBytes();
     }

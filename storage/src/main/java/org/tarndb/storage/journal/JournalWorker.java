@@ -70,7 +70,11 @@ final class JournalWorker {
         segments.setSegmentBytes(bytes);
     }
 
-    JournalStatistics statistics() {
+    void endSegment() {
+segments.endSegment();
+}
+
+JournalStatistics statistics() {
         return statistics;
     }
 

@@ -7,7 +7,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 
 /**
- * The totals over the stores of a database version. Except for {@code memoryTableBytes}, they cover only LSM tables.
+ * The totals over the stores of a database version. Except for {@code memoryTableBytes}, they cover only LSM tables,
+ * and no restore points.
  *
  * @param durableBytes the part of {@code diskBytes} that does not belong to temporary tables
  * @param maxLayers the largest number of compactable layers in one store
@@ -35,6 +36,7 @@ public record StorageUsage(
         long runs = 0;
         int maxLayers = 0;
         long debtBytes = 0;
+long retainedBytes = 0;
         boolean dumpDue = false;
         for (NamedStore named : active) {
             if (stores.engineOf(named.table()) == TableEngine.MEMORY) {
@@ -42,7 +44,11 @@ public record StorageUsage(
                 dumpDue |= named.store().hasRuns() && !named.isShadow();
                 continue;
             }
-            memtableBytes += named.store().heapBytes();
+            if (named.isRetained()) { // These memtables do not grow, so they need not delay writers.
+retainedBytes += named.store().heapBytes();
+continue;
+}
+memtableBytes += named.store().heapBytes();
             if (!named.store().hasRuns()) {
                 continue;
             }
@@ -63,6 +69,6 @@ public record StorageUsage(
                 runs,
                 maxLayers,
                 debtBytes,
-                dumpDue || memtableBytes > stores.memtableBytes());
+                dumpDue || memtableBytes + retainedBytes > stores.memtableBytes());
     }
 }

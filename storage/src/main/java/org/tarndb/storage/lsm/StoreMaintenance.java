@@ -1,5 +1,7 @@
 package org.tarndb.storage.lsm;
 
+import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.store.StoreSpace;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -77,7 +79,10 @@ public final class StoreMaintenance implements AutoCloseable {
     /** The size of the LSM tables in the latest checkpoint. */
     private volatile long checkpointedBytes;
 
-    /** The size of the runs of memory tables in the latest checkpoint. */
+    /** The size of the runs that only restore points have in the latest checkpoint. */
+private volatile long retainedBytes;
+
+/** The size of the runs of memory tables in the latest checkpoint. */
     private volatile long copiedBytes;
 
     /** The heap size of the memory tables at the latest checkpoint. */
@@ -300,7 +305,10 @@ public final class StoreMaintenance implements AutoCloseable {
             if (named.table().name().isTemporary()) {
                 return SortedStore.empty();
             }
-            if (isLsm(named) || named.store().heapBytes() <= inlineBytes) {
+            if (!isLsm(named) && named.store().heapBytes() <= inlineBytes && hasDroppedColumns(named) && !named.store().hasRuns()) {
+return StoreSpace.HEAP.copy(named.store(), named.table().layout()::trim, pacer);
+}
+if (isLsm(named) || named.store().heapBytes() <= inlineBytes) {
                 return StoreTransitions.fork(named.store());
             }
             SortedStore unchanged = isWasteful(named) ? null : savedCopies.get(named.store());
@@ -335,11 +343,23 @@ public final class StoreMaintenance implements AutoCloseable {
     }
 
     private void measureCopies(Checkpoint checkpoint, DatabaseVersion original) {
-        copiedBytes = checkpoint.sizeBytes() - checkpointedBytes;
+        copiedBytes = checkpoint.sizeBytes() - checkpointedBytes - retainedBytes;
         copiedHeapBytes = usageOf(original).memoryTableBytes();
     }
 
-    private void measureCheckpoint() {
+    private static long retainedBytesOf(Checkpoint checkpoint) {
+if (checkpoint.version().catalog().restorePoints().isEmpty()) {
+return 0;
+}
+Set<Run> runs = new HashSet<>();
+List<NamedStore> all = checkpoint.ownStores();
+all.stream().filter(NamedStore::isRetained).forEach(named -> runs.addAll(named.store().runs()));
+all.stream().filter(named -> !named.isRetained()).forEach(named -> named.store().runs().forEach(runs::remove));
+return runs.stream().mapToLong(Run::sizeBytes).sum();
+}
+
+private void measureCheckpoint() {
+retainedBytes = latestCheckpoint().map(StoreMaintenance::retainedBytesOf).orElse(0L);
         latestCheckpoint()
                 .ifPresent(latest ->
                         checkpointedBytes = StorageUsage.of(stores, latest.ownStores(), IdleTables.Totals.ZERO)
@@ -349,7 +369,7 @@ public final class StoreMaintenance implements AutoCloseable {
     /** Estimates the cost of the next checkpoint in bytes, which determines how large the journal may grow. */
     public long checkpointCostBytes() {
         long totalBytes = latestCheckpoint().map(Checkpoint::sizeBytes).orElse(0L);
-        return totalBytes - checkpointedBytes + checkpointedBytes / LSM_COST_DIVISOR;
+        return totalBytes - retainedBytes - checkpointedBytes + checkpointedBytes / LSM_COST_DIVISOR;
     }
 
     /** Returns whether a checkpoint would free much disk space, as after DROP TABLE. Thread-safe. */
@@ -360,7 +380,15 @@ public final class StoreMaintenance implements AutoCloseable {
                 || isWorthReclaiming(copiedBytes - keptCopyBytes, keptCopyBytes);
     }
 
-    private static boolean isWorthReclaiming(double freedBytes, double keptBytes) {
+    /** Returns whether the latest checkpoint has a table of a restore point that has been released since. */
+public boolean hasReleasedTables() {
+DatabaseVersion current = confirmed();
+return latestCheckpoint().stream()
+.flatMap(latest -> latest.version().catalog().shadows().stream())
+.anyMatch(shadow -> RestorePoint.owns(shadow) && current.table(shadow.id()) == null);
+}
+
+private static boolean isWorthReclaiming(double freedBytes, double keptBytes) {
         return freedBytes > MIN_RECLAIMED_BYTES + keptBytes / KEPT_PER_RECLAIMED;
     }
 
@@ -376,7 +404,7 @@ public final class StoreMaintenance implements AutoCloseable {
             if (onDisk == null && hasDroppedColumns(named)) {
                 onDisk = checkpointedRows(named.table());
             }
-            if (onDisk == null || !onDisk.hasRuns() || examined.contains(named.store()) || isBeingBuilt(named)) {
+            if (onDisk == null || !onDisk.hasRuns() || examined.contains(named.store()) || isBeingBuilt(named) || named.isRetained()) {
                 continue;
             }
             double fraction = Math.max(DeadData.obsoleteFraction(onDisk), droppedFraction(named, onDisk));
@@ -441,7 +469,7 @@ public final class StoreMaintenance implements AutoCloseable {
     /** Schedules the merge of all layers of the selected tables and their indexes. */
     public void requestFullCompaction(Predicate<TableDef> tables) {
         compactor.requestFull(NamedStore.allOf(confirmed()).stream()
-                .filter(named -> tables.test(named.table()))
+                .filter(named -> !named.isRetained() && tables.test(named.table()))
                 .toList());
     }
 
@@ -451,7 +479,7 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /** Selects the next compaction. Call after each dump. */
     public void planCompactions() {
-        compactor.plan(idle.activeStores(confirmed()));
+        compactor.plan(idle.activeStores(confirmed()).stream().filter(named -> !named.isRetained()).toList());
     }
 
     public boolean isCompacting() {

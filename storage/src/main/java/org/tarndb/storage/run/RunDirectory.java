@@ -175,13 +175,18 @@ public final class RunDirectory {
 
     /** Throws DISK_FULL if the volume of the durable runs has less free space than specified. */
     public void requireFreeSpace(long bytes) {
-        if (temporary == null && files.usableBytes(path) < bytes) {
+        if (freeBytes() < bytes) {
             throw new TarnException(ErrorCode.DISK_FULL, "less than " + bytes + " bytes are free in \"" + path + "\"")
                     .withHint("Free some disk space and retry.");
         }
     }
 
-    public Pin pin() {
+    /** Returns the free space on the volume, which is unknown for temporary runs. */
+public long freeBytes() {
+return temporary == null ? files.usableBytes(path) : Long.MAX_VALUE;
+}
+
+public Pin pin() {
         return epochs.pin();
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.storage.version;
 
+import org.tarndb.storage.catalog.RestorePoint;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -36,7 +37,12 @@ public record NamedStore(
         return new Id(index == null ? table.id() : index.index().id(), isWrittenKeys, columnId);
     }
 
-    /** Returns the column whose large values the store holds, or null. */
+    /** Returns whether the store belongs to a restore point. A compaction would end the sharing of its runs. */
+public boolean isRetained() {
+return isShadow && RestorePoint.owns(table);
+}
+
+/** Returns the column whose large values the store holds, or null. */
     public @Nullable ColumnDef column() {
         return columnId == null ? null : table.columns().get(table.ordinalOfId(columnId));
     }

@@ -1,12 +1,13 @@
 package org.tarndb.storage.version;
 
+import java.util.Map;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ChangeStreams;
+
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.store.SortedStore;
@@ -22,13 +23,14 @@ public final class RetainedTables {
     /**
      * Returns a version that retains a table of another one. Reads no rows.
      *
-     * @param id an unused ID of at least {@link ChangeStreams#FIRST_RETAINED_ID}, on which all nodes must agree
+     * @param id an unused ID, on which all nodes must agree
+     * @param options the marks of its owner
      */
-    public static DatabaseVersion retain(DatabaseVersion version, long id, DatabaseVersion source, long tableId) {
-        // Without options, the copy of a memory table also moves to runs.
+    public static DatabaseVersion retain(DatabaseVersion version, long id, DatabaseVersion source, long tableId, Map<String, String> options) {
+        // Without the options of its source, the copy of a memory table also moves to runs.
         TableDef table = Objects.requireNonNull(source.catalog().table(tableId))
                 .rowsOnly(id)
-                .withOptions(new TreeMap<>());
+                .withOptions(new TreeMap<>(options));
         TableVersion data = Objects.requireNonNull(source.table(tableId));
         return version.withCatalog(version.catalog().withShadow(table))
                 .withTable(id, data.retainIndexes(table).fork());

@@ -1,5 +1,6 @@
 package org.tarndb.txn.backup;
 
+import org.tarndb.txn.capture.MigrationLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -136,8 +137,8 @@ public final class Salvage {
                     source.journalFiles(),
                     recovery.version().csn(),
                     (csn, record) -> replay(recovery, csn, former ? CommitRecord.asFormer(record) : record));
-            version = recovery.version();
-            if (checkpoint.isEmpty() && !complete && version.csn() == 0) {
+            version = MigrationLog.without(recovery.version());
+if (checkpoint.isEmpty() && !complete && version.csn() == 0) {
                 throw FileErrors.corrupted("database \"" + source.directory()
                         + "\" cannot be salvaged: neither a manifest nor the start of the journal is readable");
             }
@@ -178,7 +179,7 @@ public final class Salvage {
     private DatabaseVersion copyRows(DatabaseVersion damaged, StoreManager stores) {
         DatabaseVersion copy = damaged;
         for (TableDef table : damaged.catalog().storedTables()) {
-            if (damaged.catalog().streams().ownsTable(table.id())) {
+            if (damaged.catalog().streams().ownsTable(table.id()) || damaged.catalog().isOfMigrations(table)) {
                 copy = copy.withTable(table.id(), TableVersion.empty());
                 continue;
             }

@@ -388,7 +388,7 @@ public final class ChangeLog {
         /** Retains a table of a version for the commit that is appended next, and returns the ID of the copy. */
         long retain(DatabaseVersion source, long tableId) {
             long id = ChangeStreams.FIRST_RETAINED_ID + state.retainedCount;
-            version = RetainedTables.retain(version, id, source, tableId);
+            version = RetainedTables.retain(version, id, source, tableId, Map.of());
             retainedRows += rowsOf(source, tableId).size();
             List<Retained> retained = new ArrayList<>(state.retained);
             retained.add(new Retained(id, tableId, head));

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.txn.ddl.CatalogChange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -370,6 +371,11 @@ public final class ChangesPreparation implements Preparation {
     }
 
     @Override
+public List<CatalogChange> catalogChanges() {
+return changes.catalogChanges();
+}
+
+@Override
     public Changes changes() {
         return changes.withWriteSet(allRows);
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.txn.capture.MigrationLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -170,7 +171,7 @@ final class CommitOrder {
         DatabaseVersion logged = hasLog
                 ? preparation.changes().capture(tip, changed, lastCsn + 1, micros, StreamRules.REVISED)
                 : changed;
-        return logged.withCommit(++lastCsn, micros, ended);
+        return MigrationLog.apply(tip, logged, preparation.catalogChanges(), lastCsn + 1, micros).withCommit(++lastCsn, micros, ended);
     }
 
     private static void beforeVisible(ActiveTransaction transaction, PendingCommit commit) {

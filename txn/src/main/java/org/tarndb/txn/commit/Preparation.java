@@ -1,5 +1,7 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.txn.ddl.CatalogChange;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
@@ -51,7 +53,11 @@ public interface Preparation {
         return Changes.NONE;
     }
 
-    /** Returns the changed rows. */
+    default List<CatalogChange> catalogChanges() {
+return changes().catalogChanges();
+}
+
+/** Returns the changed rows. */
     default WriteSet writeSet() {
         return changes().writeSet();
     }

@@ -1,5 +1,7 @@
 package org.tarndb.txn.job;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.shared.RunningMigration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +31,13 @@ final class CutOver extends LockOwner implements AutoCloseable {
     private final JobDef job;
     private final JobDef.Completion completion;
 
-    CutOver(DatabaseContext context, JobDef job) {
+    private final @Nullable RunningMigration migration;
+
+CutOver(DatabaseContext context, JobDef job) {
         super(job.id(), context.env.clock().nanoTime());
         this.context = context;
         this.job = job;
+this.migration = context.migrations.ofJob(job.id());
         this.completion = Objects.requireNonNull(job.completion());
     }
 
@@ -91,8 +96,13 @@ final class CutOver extends LockOwner implements AutoCloseable {
     }
 
     /** Abandons the attempt if a cascading rollback has changed the checked rows. */
-    private StepOutcome commit(List<CatalogChange> changes, DatabaseVersion checked) {
-        long tableId = job.target().id();
+    private StepOutcome commit(List<CatalogChange> own, DatabaseVersion checked) {
+long tableId = job.target().id();
+TableDef current = checked.catalog().table(tableId);
+if (current == null || current.jobs().find(job.id()) == null) {
+return new StepOutcome.Dropped();
+}
+List<CatalogChange> changes = migration == null ? own : migration.complete(new Changes(own, WriteSet.EMPTY, Map.of()), this).catalogChanges();
         StepOutcome outcome = CatalogCommit.prepareIf(context.pipeline, tip -> {
             TableDef table = tip.catalog().table(tableId);
             return table != null && table.jobs().find(job.id()) != null && haveSameRows(tip, checked) ? changes : null;

@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import java.util.stream.Stream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -128,12 +129,12 @@ final class ForeignKeyValidator {
         return pipeline.tip().csn();
     }
 
-    /** Prepares the commit that activates the foreign key. */
-    StepOutcome activate() {
+    /** Prepares the commit that activates the foreign key, with further changes. */
+    StepOutcome activate(List<CatalogChange> outcomeChanges) {
         return CatalogCommit.prepareIf(
                 pipeline,
                 tip -> target.existsIn(tip)
-                        ? List.of(new CatalogChange.ActivateForeignKey(target.tableId(), target.keyId()))
+                        ? Stream.concat(Stream.of(new CatalogChange.ActivateForeignKey(target.tableId(), target.keyId())), outcomeChanges.stream()).toList()
                         : null);
     }
 

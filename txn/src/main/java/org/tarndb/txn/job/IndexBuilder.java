@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -299,6 +300,11 @@ final class IndexBuilder {
 
     /** Prepares the commit that activates an index, provided that it is complete in the tip. */
     StepOutcome activate(IndexDef index) {
+return activate(index, List.of());
+}
+
+/** Prepares that commit with further changes. */
+StepOutcome activate(IndexDef index, List<CatalogChange> outcomeChanges) {
         long epoch = pipeline.epoch();
         boolean ledThroughout = Objects.equals(startEpochs.get(index.id()), epoch);
         StepOutcome violation =
@@ -309,7 +315,7 @@ final class IndexBuilder {
         StepOutcome outcome = CatalogCommit.prepareIf(pipeline, tip -> {
             BuildState state = BuildState.find(tip, index);
             return state != null && state.index().isComplete() && pipeline.epoch() == epoch
-                    ? List.of(new CatalogChange.ActivateIndex(index))
+                    ? Stream.concat(Stream.of(new CatalogChange.ActivateIndex(index)), outcomeChanges.stream()).toList()
                     : null;
         });
         return outcome instanceof StepOutcome.Dropped && BuildState.find(pipeline.tip(), index) != null

@@ -1,5 +1,8 @@
 package org.tarndb.txn.job;
 
+import java.util.function.Function;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.txn.shared.RunningMigration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -375,7 +378,18 @@ final class JobWorker implements Runnable {
         return outcome instanceof StepOutcome.Prepared prepared && awaitActivation(prepared.commit());
     }
 
-    /** Requests a checkpoint, which deletes the unused stores. */
+    /** Prepares the last commit of a build, given the changes that record its outcome in the history of migrations. */
+private StepOutcome complete(Function<List<CatalogChange>, StepOutcome> activation) {
+RunningMigration migration = context.transactions().migrations.ofJob(job.id());
+if (migration == null) {
+return activation.apply(List.of());
+}
+try (Pin pin = context.transactions().stores.pin()) {
+return activation.apply(List.of(migration.completeBuild()));
+}
+}
+
+/** Requests a checkpoint, which deletes the unused stores. */
     private void releaseStores() {
         if (job.kind() == JobKind.ALTER_TABLE && !shutdown.isCancelled()) {
             Checkpointer checkpointer = context.checkpointer();
@@ -413,7 +427,7 @@ final class JobWorker implements Runnable {
         }
         while (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
-            outcome = validator.activate();
+            outcome = complete(validator::activate);
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 if (awaitActivation(prepared.commit())) {
                     return true;
@@ -448,7 +462,7 @@ final class JobWorker implements Runnable {
             if (pipeline.isReplicated() && !awaitQuorum(index)) {
                 return false;
             }
-            outcome = builder.activate(index);
+            outcome = index.id() == job.id() ? complete(changes -> builder.activate(index, changes)) : builder.activate(index);
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 return awaitActivation(prepared.commit());
             }
@@ -635,13 +649,26 @@ final class JobWorker implements Runnable {
             tooLate = job.isReplaced();
         }
         if (tooLate) {
-            job.end(JobPhase.DONE, null);
-        } else {
+job.end(JobPhase.DONE, null);
+} else {
+recordFailure(reason);
             job.end(phaseOf(reason), reason);
         }
     }
 
-    private static JobPhase phaseOf(TarnException cause) {
+    /** Ends the migration of a job that this node has removed. After an error, the next leader or open does so. */
+private void recordFailure(TarnException reason) {
+try {
+RunningMigration migration = job.isProvisional() || !pipeline.isLeader() || job.existsIn(pipeline.confirmed()) ? null : context.transactions().migrations.ofJob(job.id());
+if (migration != null) {
+migration.abort(reason);
+}
+} catch (TarnException e) {
+reason.addSuppressed(e);
+}
+}
+
+private static JobPhase phaseOf(TarnException cause) {
         return cause.code() == ErrorCode.INDEX_BUILD_CANCELED ? JobPhase.CANCELED : JobPhase.FAILED;
     }
 

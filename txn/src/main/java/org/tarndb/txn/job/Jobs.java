@@ -1,5 +1,7 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.storage.run.Pin;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -225,6 +227,11 @@ public final class Jobs implements AutoCloseable {
      *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
      */
     public Job start(TableDef table, IndexSpec spec, Cancellation cancellation) {
+return start(table, spec, null, cancellation);
+}
+
+/** Starts an index build that has an entry in the history of migrations, unless its origin is null. */
+public Job start(TableDef table, IndexSpec spec, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
         long id = objectIds.getAsLong();
         IndexDef index = new IndexDef(
                 id,
@@ -235,7 +242,7 @@ public final class Jobs implements AutoCloseable {
                 IndexState.BUILDING,
                 spec.options(),
                 IndexDef.NO_INDEX);
-        return start(Registration.ofIndex(table, index), cancellation);
+        return start(Registration.ofIndex(table, index), origin, cancellation);
     }
 
     /**
@@ -248,9 +255,13 @@ public final class Jobs implements AutoCloseable {
      */
     public Job startForeignKey(
             TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, Cancellation cancellation) {
-        return start(
-                new Registration.OfForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
-                cancellation);
+return startForeignKey(table, spec, options, null, cancellation);
+}
+
+/** Starts a validation that has an entry in the history of migrations, unless its origin is null. */
+public Job startForeignKey(TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
+return start(
+                new Registration.OfForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options), origin, cancellation);
     }
 
     /**
@@ -269,7 +280,7 @@ public final class Jobs implements AutoCloseable {
             String centroids,
             SortedMap<String, String> options,
             Cancellation cancellation) {
-        return start(new Registration.OfReindex(table, index, centroids, objectIds.getAsLong(), options), cancellation);
+        return start(new Registration.OfReindex(table, index, centroids, objectIds.getAsLong(), options), null, cancellation);
     }
 
     /**
@@ -278,8 +289,8 @@ public final class Jobs implements AutoCloseable {
      * @param foreignKeys the changes that add the job's temporary foreign keys
      * @throws TarnException an error of {@link #start(TableDef, IndexSpec, Cancellation)}
      */
-    public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, Cancellation cancellation) {
-        return start(new Registration.OfAlteration(table, job, foreignKeys), cancellation);
+    public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
+        return start(new Registration.OfAlteration(table, job, foreignKeys), origin, cancellation);
     }
 
     /**
@@ -289,11 +300,11 @@ public final class Jobs implements AutoCloseable {
      *     Cancellation)}
      */
     public Job startStatement(
-            TableDef table, StatementJobDef.Request request, JobSettings settings, Cancellation cancellation) {
-        Registration registration = Registration.ofStatement(
+            TableDef table, StatementJobDef.Request request, JobSettings settings, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
+Registration registration = Registration.ofStatement(
                 table, new StatementJobDef(objectIds.getAsLong(), request, settings.toOptions()));
         settings.requireSupportedBy(registration.target().kind());
-        return start(registration, cancellation);
+        return start(registration, origin, cancellation);
     }
 
     /** Sets the SQL layer that executes and commits the statements of jobs. They wait until there is one. */
@@ -333,7 +344,7 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
-    private Job start(Registration registration, Cancellation cancellation) {
+    private Job start(Registration registration, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
         LockOwner owner =
                 new RegistrationOwner(objectIds.getAsLong(), env.clock().nanoTime(), registration);
         addRegistrations(1);
@@ -348,7 +359,10 @@ public final class Jobs implements AutoCloseable {
                 }
             }
             registration.expressionObjects(pipeline.tip().catalog()).forEach(used -> lockUsed(owner, used));
-            Job job = awaitRegistered(registration, cancellation);
+            if (origin != null) {
+registration.history = context.transactions().migrations.startJob(origin, registration.target().id());
+}
+Job job = awaitRegistered(registration, cancellation);
             launch(job);
             return job;
         } finally {
@@ -437,9 +451,8 @@ public final class Jobs implements AutoCloseable {
      * caller's retry sees the outcome of the conflicting {@code ALTER TABLE}.
      */
     private PendingCommit prepare(Registration registration, Cancellation cancellation) {
-        try {
-            return pipeline.prepare(
-                    new CatalogCommit(tip -> registration.changesFor(tip, pipeline.activeTransactions())), null);
+        try (Pin pin = context.transactions().stores.pin()) {
+return pipeline.prepare(new CatalogCommit(tip -> Stream.concat(registration.changesFor(tip, pipeline.activeTransactions()).stream(), registration.history.stream()).toList()), null);
         } catch (TarnException e) {
             PendingCommit pending = e.code() == ErrorCode.SCHEMA_CHANGED
                     ? pipeline.lastPendingUpTo(pipeline.tip().csn())

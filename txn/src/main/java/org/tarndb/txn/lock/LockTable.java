@@ -1,6 +1,8 @@
 package org.tarndb.txn.lock;
 
 import com.google.errorprone.annotations.ThreadSafe;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -296,7 +298,13 @@ public final class LockTable {
         return graph.waitsFor(waiter, holder);
     }
 
-    /** Returns whether a request for the key waits for the owner. */
+    /** Returns how long the oldest request has been waiting for an owner, directly or through further owners. */
+public Duration longestWaitFor(LockOwner holder) {
+Instant now = clock.now();
+return Duration.between(graph.earliestWaitFor(holder, now), now);
+}
+
+/** Returns whether a request for the key waits for the owner. */
     public boolean isAwaited(LockOwner owner, LockKey key) {
         return stripeOf(key).describe(key).stream()
                 .anyMatch(lock -> lock.waitsFor().contains(owner));
@@ -349,7 +357,8 @@ public final class LockTable {
         if (blockers.isEmpty()) {
             return;
         }
-        if (interrupt != null) {
+        blockers.forEach(blocker -> blocker.onAbandonedWait(clock.nanoTime() - startNanos));
+if (interrupt != null) {
             throw errors.interrupted(key, blockers, interrupt);
         }
         cancellation.throwIfCancelled();

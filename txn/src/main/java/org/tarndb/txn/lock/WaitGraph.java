@@ -2,6 +2,7 @@ package org.tarndb.txn.lock;
 
 import com.google.errorprone.annotations.ThreadSafe;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,7 +119,19 @@ final class WaitGraph {
         return wait != null && !findPath(wait, holder).isEmpty();
     }
 
-    /** Returns the waits on the shortest path from {@code start} to an owner, or an empty list if there is none. */
+    /** Returns the start of the oldest wait for an owner, or {@code now} if there is none. */
+synchronized Instant earliestWaitFor(LockOwner holder, Instant now) {
+Instant earliest = now;
+for (Wait wait : waits.values()) {
+Instant start = wait.request().owner().waitStart();
+if (start != null && start.isBefore(earliest) && !findPath(wait, holder).isEmpty()) {
+earliest = start;
+}
+}
+return earliest;
+}
+
+/** Returns the waits on the shortest path from {@code start} to an owner, or an empty list if there is none. */
     @GuardedBy("this")
     private List<Wait> findPath(Wait start, LockOwner target) {
         Map<Wait, Wait> reachedFrom = new HashMap<>();

@@ -165,7 +165,10 @@ public final class Migration implements MigrationHooks {
 
     @Override
     public void beforeLock(long objectId, Cancellation cancellation) {
-        if (enabled && !isActive() && !transaction.isExplaining()) {
+        if (!transaction.isExplaining()) {
+session().beforeChange();
+}
+if (enabled && !isActive() && !transaction.isExplaining()) {
             session().beforeStart(objectId);
             guard.begin(cancellation);
         }

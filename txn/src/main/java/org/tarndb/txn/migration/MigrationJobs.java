@@ -1,5 +1,6 @@
 package org.tarndb.txn.migration;
 
+import org.tarndb.txn.ddl.MigrationEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -92,7 +93,7 @@ public final class MigrationJobs {
     }
 
     /** Moves the changes of DDL to a new job. Returns null, and leaves them in the transaction, if it needs none. */
-    public @Nullable Job start(RunningStatement statement, JobSettings settings, Runnable ddl) {
+    public @Nullable Job start(RunningStatement statement, JobSettings settings, MigrationEntry.@Nullable Origin origin, Runnable ddl) {
         if (!transaction.changes().isEmpty()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "an online change cannot follow other changes");
         }
@@ -115,7 +116,7 @@ public final class MigrationJobs {
                                 .filter(id -> !deferred.covers(id))
                                 .toList(),
                         newNames(statement, plan.job().target())));
-        Job started = register(statement, plan, job.withOptions(settings.toOptions()));
+        Job started = register(statement, plan, job.withOptions(settings.toOptions()), plan.table().name().isTemporary() ? null : origin);
         transaction.restore(before);
         return started;
     }
@@ -133,7 +134,7 @@ public final class MigrationJobs {
                 .toList();
     }
 
-    private Job register(RunningStatement statement, JobPlanner.Plan plan, JobDef job) {
+    private Job register(RunningStatement statement, JobPlanner.Plan plan, JobDef job, MigrationEntry.@Nullable Origin origin) {
         TableDef table = plan.table();
         if (transaction.context().stores.engineOf(table) == TableEngine.MEMORY
                 && job.tasks().stream().anyMatch(task -> task.kind() == JobDef.Task.Kind.COPY)) {
@@ -147,13 +148,13 @@ public final class MigrationJobs {
         statement.waits().awaitConfirmed(statement.tip());
         StatementJob statementJob = migration.job();
         JobDef registered = statementJob == null ? job : job.withParentId(statementJob.id());
-        return jobs.startAlteration(table, registered, plan.foreignKeys(), statement.cancellation());
+        return jobs.startAlteration(table, registered, plan.foreignKeys(), origin, statement.cancellation());
     }
 
     /** Runs DDL, and then the provisional jobs that it needs. */
     public void build(RunningStatement statement, JobSettings settings, Consumer<JobStatus> listener, Runnable ddl) {
         for (JobPlanner.Plan plan : planProvisional(statement, statement.record(false), ddl)) {
-            Job job = register(statement, plan, plan.job().withOptions(settings.toOptions()));
+            Job job = register(statement, plan, plan.job().withOptions(settings.toOptions()), null);
             provisional.add(job);
             transaction.setChanges(transaction.changes().withJob(job.tableId(), job.id()));
             Cancellation stop = transaction.abortSignal().newChild();

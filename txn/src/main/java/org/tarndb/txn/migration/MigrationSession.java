@@ -27,7 +27,10 @@ public interface MigrationSession {
     /** Reports that DDL on an object is about to start the migration. Throws BACKFILL_OUTDATED to request a replay. */
     default void beforeStart(long objectId) {}
 
-    /** Returns a CSN that was confirmed before the transaction took its start time. */
+    /** Reports that a statement is about to change or lock a shared object, whether or not it runs online. */
+default void beforeChange() {}
+
+/** Returns a CSN that was confirmed before the transaction took its start time. */
     default long startCsn() {
         return 0;
     }

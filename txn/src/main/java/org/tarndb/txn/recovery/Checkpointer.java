@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import java.util.function.LongSupplier;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,8 @@ public final class Checkpointer implements MaintenanceScheduler {
     /** Written under the monitor, so that no request is added after the thread has ended. */
     private volatile boolean closed;
 
-    private volatile boolean closing;
+    private volatile LongSupplier expiry = () -> Waits.NO_DEADLINE;
+private volatile boolean closing;
     private volatile boolean dumpHasPriority;
     private volatile @Nullable TarnException lastError;
     /** The time before which failed background work is not repeated. */
@@ -165,7 +167,12 @@ public final class Checkpointer implements MaintenanceScheduler {
         wake();
     }
 
-    public WriteThrottle throttle() {
+    /** Sets an action that runs whenever the thread is idle, and returns the time by which it must run again. */
+public void setExpiry(LongSupplier action) {
+expiry = action;
+}
+
+public WriteThrottle throttle() {
         return throttle;
     }
 
@@ -349,7 +356,7 @@ public final class Checkpointer implements MaintenanceScheduler {
         }
     }
 
-    /** Waits for a wake-up, a retry or the timer. An idle database without expiring versions has no timer. */
+    /** Waits for a wake-up, a retry or the timer. An idle database without expiring versions or restore points has no timer. */
     private void awaitWork() {
         if (searchDue && postponedNanos == 0) {
             sweepDelayNanos = QUIET_NANOS;
@@ -358,9 +365,12 @@ public final class Checkpointer implements MaintenanceScheduler {
             sweepDelayNanos = Math.min(MAX_SWEEP_DELAY_NANOS, 2 * sweepDelayNanos);
             timerNanos = env.clock().deadlineAfter(sweepDelayNanos);
         }
-        if (env.waits().awaitUninterruptibly(wake, retryScheduled ? retryNanos : timerNanos)) {
-            return;
-        }
+        long deadlineNanos = retryScheduled ? retryNanos : timerNanos;
+long expiryNanos = closing ? Waits.NO_DEADLINE : expiry.getAsLong();
+boolean expiresFirst = expiryNanos != Waits.NO_DEADLINE && (deadlineNanos == Waits.NO_DEADLINE || expiryNanos - deadlineNanos < 0);
+if (env.waits().awaitUninterruptibly(wake, expiresFirst ? expiryNanos : deadlineNanos) || expiresFirst) {
+return;
+}
         if (retryScheduled) {
             retryScheduled = false;
             wake();
@@ -387,7 +397,7 @@ public final class Checkpointer implements MaintenanceScheduler {
             writeCheckpoint();
             maintenance.compactDeadData();
             wake();
-        } else if (trigger.isDueWhenQuiet(journal.sizeBytes())) {
+        } else if (trigger.isDueWhenQuiet(journal.sizeBytes()) || maintenance.hasReleasedTables()) {
             writeCheckpoint();
             wake();
         } else if (lastError != null && maintenance.refreshManifest()) {

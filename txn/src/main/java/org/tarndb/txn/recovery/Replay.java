@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import org.tarndb.txn.capture.MigrationLog;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,8 @@ public final class Replay {
             DatabaseVersion logged = captures
                     ? commit.changes().capture(version, changed, csn, micros, CommitRecord.streamRules(record))
                     : ChangeLog.dropIfEnded(version, changed);
-            return new Commit(logged.withCommit(csn, micros), commit.id(), commit.changes());
+            logged = MigrationLog.apply(version, logged, commit.changes().catalogChanges(), csn, micros);
+return new Commit(logged.withCommit(csn, micros), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && ErrorCategory.of(error) == ErrorCategory.DATA) {
                 throw expressionError(csn, error);

@@ -32,7 +32,7 @@ public final class TransientObjects {
         List<CatalogChange> changes = new ArrayList<>();
         Catalog catalog = pipeline.tip().catalog();
         List<TableDef> shadows = new ArrayList<>(catalog.shadows());
-        shadows.removeIf(shadow -> catalog.streams().ownsTable(shadow.id()));
+        shadows.removeIf(shadow -> catalog.streams().ownsTable(shadow.id()) || catalog.isOfMigrations(shadow));
         changes.addAll(ChangeLog.removal(pipeline.tip(), Slot::temporary));
         for (TableDef table : catalog.tablesWithJobs()) {
             StatementJobDef statement = table.jobs().statement();

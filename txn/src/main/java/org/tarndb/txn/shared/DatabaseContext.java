@@ -61,7 +61,8 @@ public final class DatabaseContext {
     public final ReleasedLocks releasedAdvisoryLocks;
 
     public final AbandonedObjects abandonedObjects = new AbandonedObjects(this);
-    public final NotificationQueue notifications = new NotificationQueue();
+    public final MigrationHistory migrations = new MigrationHistory(this);
+public final NotificationQueue notifications = new NotificationQueue();
     public final ExportedSnapshots exportedSnapshots = new ExportedSnapshots();
 
     public final KeyMoves keyMoves = new KeyMoves();
@@ -244,10 +245,19 @@ public final class DatabaseContext {
     public void afterCommit(long bytes) {
         history.trim();
         retentionLimit.enforce();
-        if (scheduler != null) {
-            scheduler.afterCommit(bytes);
-        }
-    }
+if (scheduler != null) {
+scheduler.afterCommit(retentionLimit.takeReleased() ? MaintenanceScheduler.UNKNOWN_BYTES : bytes);
+}
+}
+
+/** Applies the limits on retained tables without a commit, and returns the time at which to do so again. */
+public long enforceRetention() {
+retentionLimit.enforce();
+if (scheduler != null && retentionLimit.takeReleased()) {
+scheduler.afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+}
+return retentionLimit.deadlineNanos();
+}
 
     /** See {@link MaintenanceScheduler#afterRollback}. */
     public void afterRollback() {

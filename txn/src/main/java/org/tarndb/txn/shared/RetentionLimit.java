@@ -1,6 +1,10 @@
 package org.tarndb.txn.shared;
 
+import org.tarndb.storage.type.DateTimes;
+import java.util.List;
+import org.tarndb.storage.env.Waits;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
@@ -14,22 +18,28 @@ import org.tarndb.txn.capture.Slot;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.CatalogChange.ChangeSlot;
+import org.tarndb.txn.ddl.CatalogChange.ForgetMigrations;
 
 /**
- * The limit on the tables that slots retain. Their size depends on a node's dumps and compactions, so only the leader
- * measures it, and invalidates a slot with a commit. Thread-safe; a race only repeats a measurement.
+ * The limits on the tables that slots and restore points retain. Their size depends on a node's dumps and compactions, so
+ * only the leader measures it, and invalidates a slot or releases a restore point with a commit. Thread-safe; a race only repeats a measurement.
  */
 final class RetentionLimit {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final CommitPipeline pipeline;
+    private static final long MAX_SLEEP_NANOS = TimeUnit.HOURS.toNanos(1);
+
+private final CommitPipeline pipeline;
     private final StoreManager stores;
     private final Clock clock;
 
     /** The catalog at the last measurement. Retaining a table changes the catalog. */
     private volatile @Nullable Catalog measured;
 
-    private volatile boolean retainsTables;
+    /** Whether restore points have been released since the last call of {@link #takeReleased}. */
+private final AtomicBoolean released = new AtomicBoolean();
+
+private volatile boolean retainsTables;
     private volatile long dueNanos;
 
     RetentionLimit(CommitPipeline pipeline, StoreManager stores, Clock clock) {
@@ -38,31 +48,51 @@ final class RetentionLimit {
         this.clock = clock;
     }
 
-    /** Invalidates the slots that retain too much, if a measurement is due. */
+    /** Invalidates the slots and releases the restore points that retain too much, if a measurement is due. */
     void enforce() {
         Catalog catalog = pipeline.tip().catalog();
-        if (catalog.streams().capturing()
-                && (catalog != measured || (retainsTables && clock.nanoTime() - dueNanos >= 0))
+        if ((catalog.streams().capturing() || !catalog.restorePoints().isEmpty()) && (catalog != measured || (retainsTables && clock.nanoTime() - dueNanos >= 0))
                 && pipeline.writeError() == null) {
             measure();
         }
     }
 
-    private void measure() {
+    /** Returns whether restore points have been released since the previous call. */
+boolean takeReleased() {
+return released.get() && released.getAndSet(false);
+}
+
+/** Returns the time at which {@link #enforce} must run even without a commit, or {@link Waits#NO_DEADLINE}. */
+long deadlineNanos() {
+Catalog catalog = pipeline.tip().catalog();
+if (catalog.restorePoints().isEmpty()) {
+return Waits.NO_DEADLINE;
+}
+long micros = RestorePoints.untilMicros(catalog.restorePoints().get(0), catalog) - DateTimes.toMicros(clock.now());
+// The monotonic clock may stand still while the machine is suspended.
+return clock.deadlineAfter(Math.max(INTERVAL_NANOS, Math.min(TimeUnit.MICROSECONDS.toNanos(micros), MAX_SLEEP_NANOS)));
+}
+
+private void measure() {
         try (Pin pin = stores.pin()) {
             DatabaseVersion tip = pipeline.tip();
             ChangeLog log = ChangeLog.of(tip);
-            retainsTables = log.retainsTables();
+            retainsTables = log.retainsTables() || !tip.catalog().restorePoints().isEmpty();
             dueNanos = clock.deadlineAfter(INTERVAL_NANOS);
             measured = tip.catalog();
             for (Slot slot : log.slots()) {
-                if (retainsTables && log.retainedBytes(slot, tip) > ChangeLog.limitBytes(tip.catalog(), slot)) {
+                if (log.retainsTables() && log.retainedBytes(slot, tip) > ChangeLog.limitBytes(tip.catalog(), slot)) {
                     ChangeSlot change =
                             new ChangeSlot(slot.name(), ChangeSlot.Operation.INVALIDATE, slot.confirmed(), "", 0, 0);
                     pipeline.prepare(Changes.ofCatalog(change), Durability.DEFAULT, null);
                 }
             }
-        } catch (TarnException e) {
+        List<Long> excess = tip.catalog().restorePoints().isEmpty() ? List.of() : RestorePoints.excess(tip, DateTimes.toMicros(clock.now()), stores);
+if (!excess.isEmpty()) {
+pipeline.prepare(Changes.ofCatalog(new ForgetMigrations(excess, ForgetMigrations.Extent.RESTORE_POINT)), Durability.DEFAULT, null);
+released.set(true);
+}
+} catch (TarnException e) {
             measured = null; // The caller's commit has succeeded, and the next one measures again.
         }
     }

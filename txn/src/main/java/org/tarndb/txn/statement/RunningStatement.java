@@ -482,7 +482,7 @@ public final class RunningStatement {
      */
     public void changeCatalog(CatalogChange change) {
         MigrationHooks migration = transaction.migration();
-        if (migration.isEnabled() && !migration.isActive()) {
+        if (migration != MigrationHooks.NONE && !migration.isActive()) {
             if (change.isTemporary(catalog())) {
                 onTemporaryObject();
             } else {

@@ -271,6 +271,6 @@ public final class CreateIndexPlan extends DdlCommand {
             TableChecks.checkZonedKeys(table, spec.name(), spec.shape(), session::view, session.context());
             trained = IndexTraining.train(table, spec, session::view, session.cancellation());
         }
-        return session.database().jobs().start(table, trained, session.cancellation());
+        return session.database().jobs().start(table, trained, session.origin(table), session.cancellation());
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
+import org.tarndb.txn.ddl.MigrationEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -179,4 +180,8 @@ public interface SessionControl {
 
     /** Registers the action that each commit performs on a temporary table. */
     void setOnCommit(long tableId, OnCommit action);
+
+
+/** Describes the statement for the history of migrations, or returns null if its table is temporary. */
+MigrationEntry.@Nullable Origin origin(TableDef table);
 }

@@ -1,0 +1,32 @@
+package org.tarndb.replication;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestorePointFailoverTest {
+    private static final String VIEW = " FROM information_schema.tarn_migrations";
+
+    @Test
+    void newLeaderHasHistoryAndRestorePoints(@TempDir Path directory) throws Exception {
+        TestCluster cluster = new TestCluster(directory, "2s");
+        try {
+            cluster.startAll("abc", "");
+            cluster.write("CREATE TABLE t AS SELECT i AS id, i AS v FROM generate_series(1, 100) i");
+            cluster.write("UPDATE t SET v = 0 ONLINE");
+            String leader = cluster.leader();
+            cluster.runInSecondSession(leader, "SET online_ddl = prefer; BEGIN; ALTER TABLE t DROP v");
+            String entry = cluster.run(leader, "SELECT (ended, csn_before, statements)" + VIEW + " WHERE id = 1");
+            cluster.run(leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
+            cluster.write("DELETE FROM t");
+
+            for (String node : new String[] {"a", "b", "c"}) {
+                cluster.assertReads(entry, node, "SELECT (ended, csn_before, statements)" + VIEW + " WHERE id = 1");
+                cluster.assertReads("failed 57P01", node, "SELECT outcome || ' ' || error_code" + VIEW + " WHERE id = 2");
+                cluster.assertReads("5050", node, "SELECT sum(v) FROM t AS OF CSN (SELECT min(csn_before)" + VIEW + ")");
+            }
+        } finally {
+            cluster.close();
+        }
+    }
+}

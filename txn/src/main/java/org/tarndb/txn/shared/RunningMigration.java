@@ -1,0 +1,114 @@
+package org.tarndb.txn.shared;
+
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.storage.error.ErrorCode;
+import java.util.List;
+import org.tarndb.txn.lock.LockOwner;
+import java.util.Map;
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.txn.capture.MigrationLog;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.storage.error.TarnException;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
+/** A migration that this node has started, until its outcome is in the history. Other threads may only read its entry. */
+public final class RunningMigration {
+    private final DatabaseContext context;
+    private final long epoch;
+    private volatile MigrationEntry entry;
+
+    RunningMigration(DatabaseContext context, MigrationEntry entry) {
+        this.context = context;
+        this.epoch = context.pipeline.epoch();
+        this.entry = entry;
+    }
+
+    MigrationEntry entry() {
+        return entry;
+    }
+
+    /** Returns false if another period of leadership has begun, whose leader records the outcome. */
+    boolean isCurrent() {
+        return epoch == context.pipeline.epoch();
+    }
+
+    public void setOrigin(MigrationEntry.Origin origin) {
+        entry = entry.with(origin, entry.waitedMicros());
+    }
+
+    /** Records the longest wait of another transaction for the locks of an owner, which is about to release them. */
+    public void measureWaits(LockOwner holder) {
+        long micros = TimeUnit.NANOSECONDS.toMicros(holder.longestAbandonedWaitNanos());
+        if (context.locks.waitingCount() > 0) {
+            micros = Math.max(micros, context.locks.longestWaitFor(holder).toNanos() / 1000);
+        }
+        entry = entry.with(entry.origin(), Math.max(micros, entry.waitedMicros()));
+    }
+
+    /**
+     * Returns the changes of the migration's commit with its outcome and its restore point. May wait for object IDs.
+     * The commit requires a pin.
+     *
+     * @param holder the owner of the migration's locks, or null
+     */
+    public Changes complete(Changes changes, @Nullable LockOwner holder) {
+if (holder != null) {
+measureWaits(holder);
+}
+        Catalog before = context.pipeline.tip().catalog();
+        Catalog after = changes.applyTo(before);
+        List<RestorePoint.Table> tables = RestorePoints.tablesOf(changes, before, after, context::nextObjectId);
+        boolean isEmpty = changes.catalogChanges().isEmpty() && tables.isEmpty();
+        Map<Long, SequencePosition> positions = new TreeMap<>();
+        for (long id : before.idsNotSharedWith(after)) {
+            if (before.object(id) instanceof SequenceDef sequence && context.sequences.exists(sequence)) {
+                positions.put(id, context.sequences.position(sequence));
+            }
+        }
+        return changes.with(context.migrations.change(entry.committing(isEmpty, positions), isEmpty || RestorePoints.retentionMicros(after) == 0 ? null : tables));
+    }
+
+    /** Returns the outcome and the restore point for the commit that activates an index or a foreign key. */
+public CatalogChange completeBuild() {
+boolean keeps = RestorePoints.retentionMicros(context.pipeline.tip().catalog()) != 0;
+return context.migrations.change(entry.committing(false, Map.of()), keeps ? List.of() : null);
+}
+
+/** Reports that the commit is confirmed. */
+    public void onCommitted() {
+        context.migrations.forget(this);
+    }
+
+    /**
+     * Records an end without a confirmed commit, and does not wait. It has no effect if a commit with an unknown outcome
+     * is confirmed after all.
+     *
+     * @param error the cause, or null for a rollback
+     */
+    public void abort(@Nullable TarnException error) {
+        MigrationEntry ended = context.migrations.aborted(entry, error);
+        if (error == null || error.code() != ErrorCode.OUTCOME_UNKNOWN) {
+            entry = ended;
+context.migrations.track(this);
+        }
+        context.abandonedObjects.add(version -> {
+            try (Pin pin = context.stores.pin()) {
+                MigrationEntry stored = isCurrent() ? MigrationLog.find(version, ended.id()) : null;
+                if (stored != null && stored.isRunning()) {
+                    return List.of(new CatalogChange.RecordMigration(ended, 0, null));
+                }
+            }
+            if (version == context.pipeline.confirmed()) {
+                context.migrations.forget(this);
+            }
+            return List.of();
+        });
+        context.abandonedObjects.drop();
+    }
+}
