@@ -1,5 +1,6 @@
 package org.tarndb.txn.capture;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.ByteReader;
@@ -71,7 +72,7 @@ public final class MigrationLog {
     /** Returns the highest ID, or 0. That entry is never removed. */
     public static long lastId(DatabaseVersion version) {
         Cursor<byte[]> rows = rowsOf(version).cursor(KeyRange.all(), true);
-        return rows.next() ? BigEndian.getLong(rows.key(), 0) : 0;
+        return rows.next() ? ByteBuffer.wrap(rows.key()).getLong() : 0;
     }
 
     /** Returns the IDs of the ended migrations without a restore point that leave no room for another entry. */
@@ -80,7 +81,7 @@ public final class MigrationLog {
         long count = 0;
         long bytes = 0;
         for (Cursor<byte[]> rows = rowsOf(version).cursor(KeyRange.all(), true); rows.next(); ) {
-            long id = BigEndian.getLong(rows.key(), 0);
+            long id = ByteBuffer.wrap(rows.key()).getLong();
             bytes += rows.value().length;
             if ((++count >= MAX_ENTRIES || bytes > MAX_BYTES)
                     && version.catalog().restorePoints().stream().noneMatch(point -> point.migrationId() == id)
