@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
@@ -86,9 +87,8 @@ class RestorePointTest {
     }
 
     private void open(Path directory) {
-        DatabaseOptions keyed = options.withStorage(options.storage().withKey(files.key()));
         perform(() -> {
-            engine = new SqlEngine(Database.open(directory, env(), keyed), () -> {});
+            engine = new SqlEngine(Database.open(directory, KeyFile.unlock(env(), directory, files.key()), options), () -> {});
             client = new Client(engine);
         });
     }
