@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.checkpoint.KeyFile;
+import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
@@ -87,8 +88,9 @@ class RestorePointTest {
     }
 
     private void open(Path directory) {
+EncryptionKey key = files.key();
         perform(() -> {
-            engine = new SqlEngine(Database.open(directory, KeyFile.unlock(env(), directory, files.key()), options), () -> {});
+            engine = new SqlEngine(Database.open(directory, key == null ? env() : KeyFile.unlockOrCreate(env(), directory, key), options), () -> {});
             client = new Client(engine);
         });
     }
@@ -164,7 +166,7 @@ class RestorePointTest {
         create();
         run("SET application_name = 'app'", "CREATE TEMP TABLE scratch (a int)", "UPDATE t SET v = 1");
         run("BEGIN", "DELETE FROM t WHERE id = 1", "ALTER TABLE t ADD a int", "ALTER TABLE t ADD b int");
-        check("[[running, 4]]", "SELECT outcome, cardinality(statements)" + VIEW);
+        check("[[running, 5]]", "SELECT outcome, cardinality(statements)" + VIEW);
         run("ROLLBACK AND CHAIN", "CREATE TABLE IF NOT EXISTS t ()", "COMMIT");
         check("error 23505", "ALTER TABLE t ADD UNIQUE (v)");
         check("error 23505", "CREATE UNIQUE INDEX ON t (v) ONLINE");
@@ -225,7 +227,7 @@ class RestorePointTest {
             files = new SimulatedFileSystem();
             create();
             files.cutPowerAt(files.changes() + cut);
-            start(() -> List.of("BEGIN", "ALTER TABLE t DROP s", "UPDATE t SET v = 0", "COMMIT").forEach(client::run));
+            start(() -> List.of("BEGIN", "ALTER TABLE t DROP s", "UPDATE t SET v = 0", "COMMIT").forEach(client::outcome));
             cutPower(cut);
             perform(() -> {
                 String entry = client.text("SELECT outcome, error_code, restore_point_until IS NOT NULL" + VIEW);

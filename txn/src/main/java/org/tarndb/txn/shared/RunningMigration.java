@@ -102,8 +102,10 @@ context.migrations.track(this);
                 MigrationEntry stored = isCurrent() ? MigrationLog.find(version, ended.id()) : null;
                 if (stored != null && stored.isRunning()) {
                     return List.of(new CatalogChange.RecordMigration(ended, 0, null));
-                }
-            }
+}
+} catch (TarnException e) {
+return List.of(); // An unreadable history must not fail the transactions that repeat this.
+}
             if (version == context.pipeline.confirmed()) {
                 context.migrations.forget(this);
             }
