@@ -225,7 +225,7 @@ class DataMigrationCrashTest {
                                 .database()
                                 .confirmedVersion()
                                 .catalog()
-                                .shadows());
+                                .backfillShadows());
             });
         }
 

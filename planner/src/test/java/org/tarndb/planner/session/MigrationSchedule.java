@@ -174,7 +174,7 @@ final class MigrationSchedule {
             sequences = admin.outcome(SEQUENCES);
             assertEquals(List.of(), db.database().lockStatuses());
             admin.run("DROP TABLE IF EXISTS missing"); // Any writer repeats a drop that was rolled back.
-            assertEquals(List.of(), db.database().confirmedVersion().catalog().shadows());
+            assertEquals(List.of(), db.database().confirmedVersion().catalog().backfillShadows());
             if (adoptions > 0) {
                 assertConsistent(admin);
             }

@@ -105,7 +105,7 @@ class OnlineDmlResumeTest {
     private static long finish(Node node) {
         long before = number(node, "SELECT nextval('calls')");
         node.run("ALTER JOB t SET (max_rows_per_second = DEFAULT)", "ALTER JOB t RESUME", "ALTER JOB t WAIT");
-        assertEquals(List.of(), catalog(node).shadows());
+        assertEquals(List.of(), catalog(node).backfillShadows());
         return number(node, "SELECT nextval('calls')") - before - 1;
     }
 
@@ -260,7 +260,7 @@ class OnlineDmlResumeTest {
         Node node = restartDuring(create(PARTITIONED), COUNTED);
         node.run("ALTER TABLE t1 ADD CHECK (n = 0)", "ALTER JOB t RESUME");
         node.expect("error 23514", "ALTER JOB t WAIT");
-        assertEquals(List.of(), catalog(node).shadows());
+        assertEquals(List.of(), catalog(node).backfillShadows());
     }
 
     @Test
@@ -279,7 +279,7 @@ class OnlineDmlResumeTest {
                 "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW WHEN (OLD.id = 4) EXECUTE FUNCTION f()",
                 COUNTED + SLOWLY);
         node.expect("error 0A000", "ALTER JOB t WAIT");
-        assertEquals(List.of(), catalog(node).shadows());
+        assertEquals(List.of(), catalog(node).backfillShadows());
     }
 
     @Test
@@ -317,9 +317,9 @@ class OnlineDmlResumeTest {
     @ValueSource(strings = {"ALTER JOB t CANCEL", "DROP TABLE t"})
     void dropsProgressWithJob(String sql) {
         Node node = restartDuring(create(TABLE), COUNTED);
-        assertEquals(3, catalog(node).shadows().size());
+        assertEquals(3, catalog(node).backfillShadows().size());
         node.run(sql);
-        assertEquals(List.of(), catalog(node).shadows());
+        assertEquals(List.of(), catalog(node).backfillShadows());
     }
 
     @Test
@@ -414,7 +414,7 @@ class OnlineDmlResumeTest {
                     node.pass(random.nextInt(300));
                 }
                 node = open(event.equals("crash") ? node.files.crash(seed) : node.shutDown());
-                resumed += catalog(node).shadows().isEmpty() ? 0 : 1;
+                resumed += catalog(node).backfillShadows().isEmpty() ? 0 : 1;
             } else if (event.equals("CHECKPOINT")) {
                 node.run(event);
             } else {
@@ -435,7 +435,7 @@ class OnlineDmlResumeTest {
         Node last = node;
         node.call(() -> last.client.rows("CHECK TABLE t")).forEach(row -> assertEquals("OK", row.get(0)));
         node.pass(100);
-        assertEquals(List.of(), catalog(node).shadows());
+        assertEquals(List.of(), catalog(node).backfillShadows());
         return resumed;
     }
 }

@@ -288,14 +288,15 @@ return known.getValue();
             }
         }
         return other.idsNotSharedWith(this).stream().allMatch(id -> object(id) != null)
-                && !hasBackfill() && !other.hasBackfill()
+                && backfillShadows().isEmpty() && other.backfillShadows().isEmpty()
                 && schemas.equals(other.schemas)
                 && properties.equals(other.properties)
                 && hasSameCommentsAndPrivileges(other);
     }
 
-    private boolean hasBackfill() {
-return shadows().stream().anyMatch(shadow -> !streams.ownsTable(shadow.id()) && !isOfMigrations(shadow));
+    /** Returns the {@link #shadows} of unfinished backfills. */
+public List<TableDef> backfillShadows() {
+return shadows().stream().filter(shadow -> !streams.ownsTable(shadow.id()) && !isOfMigrations(shadow)).toList();
 }
 
 public boolean hasSameCommentsAndPrivileges(Catalog other) {

@@ -31,8 +31,7 @@ public final class TransientObjects {
     public static void dropAll(CommitPipeline pipeline) {
         List<CatalogChange> changes = new ArrayList<>();
         Catalog catalog = pipeline.tip().catalog();
-        List<TableDef> shadows = new ArrayList<>(catalog.shadows());
-        shadows.removeIf(shadow -> catalog.streams().ownsTable(shadow.id()) || catalog.isOfMigrations(shadow));
+        List<TableDef> shadows = new ArrayList<>(catalog.backfillShadows());
         changes.addAll(ChangeLog.removal(pipeline.tip(), Slot::temporary));
         for (TableDef table : catalog.tablesWithJobs()) {
             StatementJobDef statement = table.jobs().statement();
