@@ -285,7 +285,7 @@ alterTable
     ;
 
 alterTableAction
-    : ADD COLUMN? ifNotExists? columnDefinition                   # addColumn
+    : ADD COLUMN? ifNotExists? columnDefinition (POSITION EXACT_NUMBER)?  # addColumn
     | ADD tableConstraint                                         # addConstraint
     | ADD (CONSTRAINT name=identifier)? (UNIQUE | PRIMARY KEY)
         USING INDEX index=identifier deferrability?               # addKeyUsingIndex

@@ -20,6 +20,7 @@ class ArchitectureTest extends ArchitectureSuite {
             "session",
             "portal",
             "migration",
+            "undo",
             "settings",
             "prepare",
             "security",

@@ -50,6 +50,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
         return new AlterTableAction.AddColumn(
                 ColumnBuilder.column(builders, context.columnDefinition()),
                 context.ifNotExists() != null,
+                context.POSITION() == null ? null : builders.types.integer(context.EXACT_NUMBER()),
                 source.position(context));
     }
 
@@ -327,7 +328,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     @Override
     public AlterTableAction visitAddAttribute(TarnParser.AddAttributeContext context) {
         return new AlterTableAction.AddColumn(
-                ColumnBuilder.attribute(builders, context.attribute()), false, source.position(context));
+                ColumnBuilder.attribute(builders, context.attribute()), false, null, source.position(context));
     }
 
     @Override

@@ -53,6 +53,11 @@ public final class CatalogTable implements ScanRel.Source {
                                 .allMatch(index -> !index.unique() || catalog.isOnAllPartitions(table, index.id())));
     }
 
+    /** Returns whether the table is read with AS OF. */
+    public boolean isEarlierVersion() {
+        return asOf != null;
+    }
+
     /** Wraps a plan so that it reads the table's AS OF version, if there is one. */
     public Plan applyAsOf(Plan plan) {
         return asOf == null ? plan : asOf.wrap(plan);

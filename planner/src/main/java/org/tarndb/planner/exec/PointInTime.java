@@ -35,6 +35,11 @@ public record PointInTime(
         parameters = List.copyOf(parameters);
     }
 
+    /** Returns whether the clause is a CSN literal, and so denotes the same version whenever it is evaluated. */
+    public boolean isFixed() {
+        return kind == Kind.CSN && text.matches("AS OF CSN \\d+");
+    }
+
     /** Returns whether all parameters that the value depends on are set. */
     public boolean hasAllParameters(Parameters values) {
         return parameters.stream().allMatch(index -> index < values.count() && values.type(index) != null);

@@ -89,9 +89,15 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
                             "pg_sleep_for",
                             "pg_is_in_recovery",
                             "pg_is_wal_replay_paused",
-                            "tarn_transaction_status" -> false;
+                            "tarn_conflict",
+"tarn_transaction_status" -> false;
                     default -> true;
                 };
+    }
+
+    /** Returns whether every call raises an error, so that its arguments cannot affect the result of a statement. */
+    default boolean alwaysFails() {
+        return volatility() == Volatility.VOLATILE && sqlName().equals("tarn_conflict");
     }
 
     /** Returns whether a call needs a transaction, which must last until the query has computed all its rows. */

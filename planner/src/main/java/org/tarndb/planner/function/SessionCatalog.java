@@ -24,6 +24,12 @@ public interface SessionCatalog {
     /** Returns a printer of stored SQL that uses some names. */
     Definitions definitions(PgNames names);
 
+    /** Returns the script that reverses a migration, or the last committed one if the ID is null. */
+    String undoScript(@Nullable Long migrationId, EvaluationContext context);
+
+    /** Throws FEATURE_NOT_SUPPORTED unless the transaction has restored the definitions that a migration changed. */
+    void verifyUndo(long migrationId);
+
     /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */
     @Nullable
     TarnException inputError(String text, String typeName, EvaluationContext context);

@@ -229,6 +229,9 @@ final class StagePlanner {
                     inserts && data.sources().get(0).own() != null && (links.isOrdered() || links.computesAhead());
             body.isReproducible = !links.callsChangingFunction();
             if (runs) {
+                if (!planned.asOfNodes().isEmpty()) {
+                    body.repairPlan = planForFewRows(statement, prepared, context, view);
+                }
                 body.use = times.addStage(plan, links, repairs.values());
                 boolean hasTriggers = !triggersOf(plan).isEmpty();
                 drawnColumns.addStage(session.catalog(), plan, links, repairs.values(), hasTriggers);
@@ -237,6 +240,17 @@ final class StagePlanner {
         } finally {
             context.close();
         }
+    }
+
+    /** Returns a plan that looks up the rows of earlier versions, which a repair must not scan as a whole. */
+    private TableModify planForFewRows(
+            Analysis statement, HostStatement prepared, StatementContext context, ReadView view) {
+        PlanGuards guards = new PlanGuards(view, context);
+        guards.assumeFewRows();
+        QueryCompilation compilation = QueryPlanners.withoutFastPath(
+                session.planner(prepared, context, new PrivilegeCollector(), guards, view));
+        compilation.breakTies();
+        return statement.plan(compilation);
     }
 
     /** Rejects a draw by a stage whose values would have to follow the order of rows that a repair does not see. */
@@ -250,12 +264,14 @@ final class StagePlanner {
         private final PlannedStatement planned;
         private final String sql;
         private final Parameters parameters;
+        private TableModify repairPlan;
         private TimeUses.Use use = new TimeUses.Use();
         private boolean mustNotDraw;
         private boolean isReproducible;
 
         Body(TableModify plan, PlannedStatement planned, String sql, Parameters parameters) {
             this.plan = plan;
+            this.repairPlan = plan;
             this.planned = planned;
             this.sql = sql;
             this.parameters = parameters;
@@ -273,11 +289,20 @@ final class StagePlanner {
 
         @Override
         public DataStatement.Counts execute() {
+            return run(plan);
+        }
+
+        @Override
+        public DataStatement.Counts repair() {
+            return run(repairPlan);
+        }
+
+        private DataStatement.Counts run(TableModify chosen) {
             long readBefore = session.rowsRead();
             migration.onLookup(planned.privileges().names());
             running = this;
             try {
-                long count = times.runStage(use, () -> session.run(plan, sql, parameters));
+                long count = times.runStage(use, () -> session.run(chosen, sql, parameters));
                 return new DataStatement.Counts(
                         count, Math.max(0, session.rowsRead() - readBefore - RepairPlanner.SMALL_ROWS));
             } finally {
@@ -292,10 +317,10 @@ final class StagePlanner {
         blockIf(
                 planned.targets().size() != 1
                         || planned.written().size() != 1
-                        || !planned.asOfNodes().isEmpty()
+                        || !Lists.allMatch(planned.asOfNodes(), node -> node.point().isFixed())
                         || !planned.snapshotScans().isEmpty(),
                 "It has a data-modifying WITH query, locks rows, writes through a view's trigger,"
-                        + " or reads another version.");
+                        + " or reads a version that no CSN literal names.");
         blockIf(
                 plan.table().isPartitioned()
                         && (plan.operation() != TableModify.Operation.INSERT || plan.onConflict() != null),

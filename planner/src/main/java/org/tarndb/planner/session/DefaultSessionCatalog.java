@@ -24,6 +24,10 @@ import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
+import org.tarndb.planner.undo.UndoScript;
+import org.tarndb.planner.undo.UndoneMigration;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -67,6 +71,23 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
                 settings.style(),
                 () -> PlanContext.forAnalysis(engine.database().confirmed(), engine::systemViews),
                 Deparser.Purpose.DISPLAY);
+    }
+
+    @Override
+    public String undoScript(@Nullable Long migrationId, EvaluationContext context) {
+        try (Pin pin = engine.database().stores().pin()) {
+return UndoScript.of(
+                UndoneMigration.find(engine.database(), migrationId),
+                new Authorizer(catalog(), context.session().services().authorizer().userId()),
+                this,
+                context.cancellation());
+}
+    }
+
+    @Override
+    public void verifyUndo(long migrationId) {
+        UndoneMigration.find(engine.database(), migrationId)
+                .verify(transaction.views().sharedCatalog(), this);
     }
 
     /**

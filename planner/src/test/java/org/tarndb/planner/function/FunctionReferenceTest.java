@@ -24,6 +24,7 @@ class FunctionReferenceTest {
             Map.entry("NetworkFunctions", "Network addresses"),
             Map.entry("MoneyFunctions", "Money"),
             Map.entry("TransactionFunctions", "Transaction IDs and snapshots"),
+            Map.entry("UndoFunctions", "Undoing migrations"),
             Map.entry("PointFunctions", "Points"),
             Map.entry("RangeFunctions", "Ranges and multiranges"),
             Map.entry("CoreOperators", "Comparison and arithmetic"),

@@ -27,11 +27,24 @@ public final class TableAlterations {
      * @param missingValue the column's value in existing rows, in internal form, or null for NULL
      */
     public static TableDef withColumn(TableDef table, ColumnDef column, @Nullable Object missingValue) {
+        return withColumn(table, column, missingValue, 0);
+    }
+
+    /**
+     * Adds a column, which gets a new ID and so none of the stored values of a dropped column.
+     *
+     * @param number the {@linkplain TableDef#columnNumber number} of a dropped column, or 0 to append the column
+     */
+    public static TableDef withColumn(TableDef table, ColumnDef column, @Nullable Object missingValue, int number) {
+        List<Integer> dropped = table.droppedColumnNumbers();
+        int ordinal = number == 0 ? table.columns().size() : number - 1 - dropped.indexOf(number);
         List<ColumnDef> columns = new ArrayList<>(table.columns());
-        columns.add(column);
-        return table.toBuilder()
+        columns.add(ordinal, column);
+        return (number == 0 ? table.toBuilder() : renumbered(table, other -> other < ordinal ? other : other + 1))
                 .columns(columns)
-                .schemas(table.schemas().withColumn(column.type(), missingValue))
+                .droppedColumnNumbers(
+                        number == 0 ? dropped : dropped.stream().filter(other -> other != number).toList())
+                .schemas(table.schemas().withColumn(ordinal, column.type(), missingValue))
                 .build();
     }
 
@@ -43,22 +56,8 @@ public final class TableAlterations {
     public static TableDef withoutColumn(TableDef table, int ordinal) {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.remove(ordinal);
-        PartitionKey partitioning = table.partitionKey();
-        return table.toBuilder()
-                .partitionKey(
-                        partitioning == null
-                                ? null
-                                : partitioning.withShape(
-                                        partitioning.shape().withOrdinals(other -> renumber(ordinal, other))))
+        return renumbered(table, other -> renumber(ordinal, other))
                 .columns(columns)
-                .primaryKey(renumber(ordinal, table.primaryKey()), table.primaryKeyName())
-                .keyIncluded(renumber(ordinal, table.primaryKeyIndex().shape().included()))
-                .indexes(table.indexes().stream()
-                        .map(index -> renumber(ordinal, index))
-                        .toList())
-                .foreignKeys(table.foreignKeys().stream()
-                        .map(key -> key.withColumns(renumber(ordinal, key.columns())))
-                        .toList())
                 .droppedColumnNumbers(
                         Stream.concat(table.droppedColumnNumbers().stream(), Stream.of(table.columnNumber(ordinal)))
                                 .sorted()
@@ -67,12 +66,23 @@ public final class TableAlterations {
                 .build();
     }
 
-    private static IndexDef renumber(int dropped, IndexDef index) {
-        return index.withShape(index.shape().withOrdinals(ordinal -> renumber(dropped, ordinal)));
-    }
-
-    private static List<Integer> renumber(int dropped, List<Integer> ordinals) {
-        return ordinals.stream().map(ordinal -> renumber(dropped, ordinal)).toList();
+    /** Returns a builder in which the keys and indexes refer to other ordinals. */
+    private static TableBuilder renumbered(TableDef table, UnaryOperator<Integer> ordinals) {
+        UnaryOperator<List<Integer>> all = list -> list.stream().map(ordinals).toList();
+        PartitionKey partitioning = table.partitionKey();
+        return table.toBuilder()
+                .partitionKey(
+                        partitioning == null
+                                ? null
+                                : partitioning.withShape(partitioning.shape().withOrdinals(ordinals)))
+                .primaryKey(all.apply(table.primaryKey()), table.primaryKeyName())
+                .keyIncluded(all.apply(table.primaryKeyIndex().shape().included()))
+                .indexes(table.indexes().stream()
+                        .map(index -> index.withShape(index.shape().withOrdinals(ordinals)))
+                        .toList())
+                .foreignKeys(table.foreignKeys().stream()
+                        .map(key -> key.withColumns(all.apply(key.columns())))
+                        .toList());
     }
 
     private static int renumber(int dropped, int ordinal) {

@@ -167,14 +167,14 @@ public final class RowSchemas {
     }
 
     /**
-     * Returns a copy with a column appended.
+     * Returns a copy with a column inserted at an ordinal.
      *
      * @param missingValue the column's value in existing rows, in internal form
      * @throws TarnException LIMIT_EXCEEDED if the table has too many old schemas
      */
-    public RowSchemas withColumn(SqlType type, @Nullable Object missingValue) {
+    public RowSchemas withColumn(int ordinal, SqlType type, @Nullable Object missingValue) {
         List<Column> changed = new ArrayList<>(columns);
-        changed.add(new Column(lastColumnId + 1, type, missingValue));
+        changed.add(ordinal, new Column(lastColumnId + 1, type, missingValue));
         return next(lastColumnId + 1, changed);
     }
 

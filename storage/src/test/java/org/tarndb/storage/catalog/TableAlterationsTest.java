@@ -228,13 +228,13 @@ class TableAlterationsTest {
         byte[] first = schemas.layout().encode(new Object[] {7L});
         Set<Integer> ids = new HashSet<>(Set.of(65_000));
         for (int i = 0; i < 1_024; i++) {
-            schemas = i % 2 == 0 ? schemas.withColumn(SqlType.INTEGER, 1L) : schemas.withoutColumn(1);
+            schemas = i % 2 == 0 ? schemas.withColumn(schemas.columns().size(), SqlType.INTEGER, 1L) : schemas.withoutColumn(1);
             assertTrue(ids.add(schemas.schemaId()), "schema ID must not be reused");
         }
         assertTrue(ids.contains(65_535) && ids.contains(0));
         assertArrayEquals(new Object[] {7L}, schemas.layout().decode(first));
         RowSchemas full = schemas;
-        TarnException error = assertThrows(TarnException.class, () -> full.withColumn(SqlType.INTEGER, 1L));
+        TarnException error = assertThrows(TarnException.class, () -> full.withColumn(schemas.columns().size(), SqlType.INTEGER, 1L));
         assertEquals(ErrorCode.LIMIT_EXCEEDED, error.code());
         assertEquals(List.of(), full.afterRewrite(List.of(SqlType.INTEGER)).oldSchemas());
     }

@@ -203,7 +203,7 @@ class ColumnBlockTest {
         List<RowLayout> layouts = new ArrayList<>(List.of(schemas.layout()));
         for (int changes = random.nextInt(random.nextInt(4) == 0 ? 12 : 3); changes > 0; changes--) {
             schemas = schemas.columns().isEmpty() || random.nextBoolean()
-                    ? schemas.withColumn(randomType(random), null)
+                    ? schemas.withColumn(schemas.columns().size(), randomType(random), null)
                     : schemas.withoutColumn(random.nextInt(schemas.columns().size()));
             layouts.add(schemas.layout());
         }

@@ -22,13 +22,14 @@ public sealed interface TableAlteration {
      * Adds a column without rewriting rows. A NOT NULL column without a value requires an empty table.
      *
      * @param missingValue the column's value in existing rows, in the internal form of its type
+     * @param number the number of the dropped column whose place it takes, or 0 to append it
      */
     record AddColumn(
             ColumnDef column,
             @Nullable Object missingValue,
-            @Nullable Supplier<@Nullable Object> currentValue) implements TableAlteration {
+            @Nullable Supplier<@Nullable Object> currentValue, int number) implements TableAlteration {
         public AddColumn(ColumnDef column, @Nullable Object missingValue) {
-            this(column, missingValue, null);
+            this(column, missingValue, null, 0);
         }
     }
 

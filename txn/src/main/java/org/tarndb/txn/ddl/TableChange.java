@@ -48,18 +48,23 @@ public sealed interface TableChange {
     }
 
     /**
-     * Appends a column.
+     * Adds a column.
      *
      * @param missingValue the column's value in existing rows, in internal form
+     * @param number the number of the dropped column whose place it takes, or 0 to append it
      */
     @Stored(1)
     @StoredAs(StoredAddColumn.class)
     record AddColumn(
-            int schemaId, ColumnDef column, @Nullable Object missingValue) implements TableChange {
+            int schemaId, ColumnDef column, @Nullable Object missingValue, int number) implements TableChange {
+        public AddColumn(int schemaId, ColumnDef column, @Nullable Object missingValue) {
+            this(schemaId, column, missingValue, 0);
+        }
+
         @Override
         public TableDef applyTo(TableDef table) {
             requireSchema(table, schemaId);
-            return TableAlterations.withColumn(table, column, missingValue);
+            return TableAlterations.withColumn(table, column, missingValue, number);
         }
     }
 
@@ -67,18 +72,19 @@ public sealed interface TableChange {
     record StoredAddColumn(
             @Stored(1) int schemaId,
             @Stored(2) ColumnDef column,
-            @Stored(value = 3, nullable = true) byte @Nullable [] missingValue)
+            @Stored(value = 3, nullable = true) byte @Nullable [] missingValue,
+ @Stored(4) int number)
             implements Supplier<AddColumn> {
         StoredAddColumn(AddColumn add) {
             this(
                     add.schemaId,
                     add.column,
-                    add.missingValue == null ? null : RowSchemas.encodeValue(add.column.type(), add.missingValue));
+                    add.missingValue == null ? null : RowSchemas.encodeValue(add.column.type(), add.missingValue), add.number);
         }
 
         @Override
         public AddColumn get() {
-            return new AddColumn(schemaId, column, RowSchemas.decodeValue(column.type(), missingValue));
+            return new AddColumn(schemaId, column, RowSchemas.decodeValue(column.type(), missingValue), number);
         }
     }
 

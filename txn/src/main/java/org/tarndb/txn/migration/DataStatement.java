@@ -41,6 +41,11 @@ public record DataStatement(
     public interface Body {
         Counts execute();
 
+        /** Runs the statement on tables that hold only the rows of a few units. */
+        default Counts repair() {
+            return execute();
+        }
+
         /** Throws INSUFFICIENT_PRIVILEGE unless the statement's user may still run it. */
         void authorize();
 

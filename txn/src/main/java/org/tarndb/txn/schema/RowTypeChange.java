@@ -25,6 +25,16 @@ import org.tarndb.txn.ddl.JobConflicts;
  * the names, and its literals and constructors gain and lose fields. A change that would need more is rejected.
  */
 record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject after) {
+    /** Rejects the reuse of a field's number while a stored value of the row type may still have that field. */
+    private void requireNoValues() {
+        requireUnused(ObjectAddress.of(before).inRowValue(), "constructs a value of the type");
+        for (SchemaObject user : schema.lockUsersOf(before)) {
+            if (user.columns().stream().anyMatch(column -> column.containsType(before.id()))) {
+                throw error(user.describe() + " uses its row type");
+            }
+        }
+    }
+
     /** Locks and returns the users, and checks that they remain valid. Throws FEATURE_NOT_SUPPORTED. */
     Set<SchemaObject> prepare() {
         if (before.columns().size() == after.columns().size()
@@ -53,6 +63,9 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
         boolean added = after.columns().size() > before.columns().size();
         boolean constrained = false;
         if (added) {
+            if (after.droppedColumnNumbers().size() < before.droppedColumnNumbers().size()) {
+                requireNoValues();
+            }
             ColumnDef column = after.columns().get(after.columns().size() - 1);
             constrained = column.scalarDomain() != null
                     && Objects.requireNonNull(column.domain()).hasConstraints();

@@ -96,12 +96,12 @@ final class TableEditor {
             allRows(table).requireEmpty(column);
         }
         schema.changeTable(
-                table.id(), new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue()));
+                table.id(), new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue(), add.number()));
         if (add.currentValue() != null && schema.allowsStages() && statement.defers(table.id())) {
             TableDef added = statement.currentTable(table);
             schema.recorder()
                     .addTimedDefault(
-                            table.id(), added.columnNumber(added.columns().size() - 1), add.currentValue());
+                            table.id(), added.columnNumber(added.ordinalOf(column.name())), add.currentValue());
         }
     }
 

@@ -17,8 +17,8 @@ public sealed interface AlterTableAction extends Node {
         Identifier column();
     }
 
-    /** {@code ADD [COLUMN] [IF NOT EXISTS] column}. */
-    record AddColumn(ColumnDefinition column, boolean ifNotExists, Position position) implements AlterTableAction {}
+    /** {@code ADD [COLUMN] [IF NOT EXISTS] column [POSITION number]}. */
+    record AddColumn(ColumnDefinition column, boolean ifNotExists, @Nullable Integer number, Position position) implements AlterTableAction {}
 
     /** {@code DROP [COLUMN] [IF EXISTS] column}. */
     record DropColumn(Identifier column, boolean ifExists, DropBehavior behavior, Position position)

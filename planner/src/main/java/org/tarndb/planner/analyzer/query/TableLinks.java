@@ -459,6 +459,8 @@ public final class TableLinks {
         CatalogTable stored = CatalogTable.of(scan);
         if (stored == null) {
             blockingReason = "It reads a system view or a table snapshot.";
+        }
+        if (stored == null || stored.isEarlierVersion()) { // An earlier version never changes, and needs no link.
             return Collections.nCopies(Rels.width(scan), Column.OPAQUE);
         }
 
@@ -780,7 +782,7 @@ public final class TableLinks {
             }
         } else if (expr instanceof Subquery subquery) {
             used.add(visit(subquery, row, isOrdered));
-        } else {
+        } else if (!(expr instanceof Call failure && failure.function().alwaysFails())) {
             boolean orders = isOrdered || (expr instanceof Call && testsOrder(expr));
             if (expr instanceof Call call && !call.function().isRandom()) {
                 hasOrderDependentCall |= call.function().input() == Function.Input.LEADER;

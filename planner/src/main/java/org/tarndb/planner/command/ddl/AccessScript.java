@@ -5,6 +5,7 @@ import static org.tarndb.parser.Identifiers.quote;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRoutines;
@@ -29,7 +31,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
 
 /** The statements that recreate users, owners and privileges. */
-final class AccessScript {
+public final class AccessScript {
     /** Runs a GRANT as its grantor. As with pg_dump, that fails if the grantor can no longer use the schema. */
     private static final String GRANT_AS = """
             BEGIN
@@ -48,6 +50,44 @@ final class AccessScript {
     }
 
     static List<String> of(Catalog catalog) {
+        return ofDatabase(catalog, true);
+    }
+
+    /** Returns the statements that concern neither a schema nor an object in one. */
+    static List<String> withoutObjects(Catalog catalog) {
+        return ofDatabase(catalog, false);
+    }
+
+    static List<String> of(Catalog catalog, ObjectAddress address) {
+        AccessScript script = new AccessScript(catalog);
+        script.addAcl(address);
+        return script.statements;
+    }
+
+    /**
+     * Returns the statements that give an existing object the owner and the privileges that it has in a catalog.
+     *
+     * @param current the privileges that the object or its columns may have now, or null if it has the initial ones
+     */
+    public static List<String> replacing(Catalog catalog, ObjectAddress address, @Nullable List<Acl> current) {
+        AccessScript script = new AccessScript(catalog);
+        Acl acl = catalog.access().acl(address);
+        String object = script.target(address);
+        script.addOwner(address);
+        Acl remaining = AccessControl.INITIAL.acl(address).withOwner(acl.owner());
+        if (current != null && !address.kind().privileges().isEmpty()) {
+            current.stream()
+                    .flatMap(list -> list.withOwner(acl.owner()).entries().stream())
+                    .map(entry -> script.name(entry.grantee()))
+                    .distinct()
+                    .forEach(user -> script.statements.add("REVOKE ALL ON " + object + " FROM " + user + " CASCADE"));
+            remaining = new Acl(acl.owner(), List.of(), true);
+        }
+        script.addPrivileges(address, remaining);
+        return script.statements;
+    }
+
+    private static List<String> ofDatabase(Catalog catalog, boolean withObjects) {
         AccessScript script = new AccessScript(catalog);
         script.addRoles();
         // The script of another database must also load under another name.
@@ -55,11 +95,13 @@ final class AccessScript {
         if (database.isMain()) {
             script.addDatabase(database, DatabaseDef.MAIN);
         }
+        if (withObjects) {
         catalog.schemas().stream()
                 .filter(schema -> !SearchPath.isTemporary(schema))
                 .map(ObjectAddress::schema)
                 .forEach(script::addAcl);
         script.statements.addAll(ofObjects(catalog, catalog.objects()));
+}
         catalog.access().defaultPrivileges().forEach(script::addDefaults);
         return script.statements;
     }
@@ -157,15 +199,30 @@ final class AccessScript {
     }
 
     private void addAcl(ObjectAddress address) {
-        Acl acl = catalog.access().acl(address);
-        String object = (address.kind().hasRows() ? ObjectKind.TABLE : address.kind()) + " "
-                + new DdlGenerator(catalog).address(address);
-        SchemaObject found = catalog.object(address.id());
-        boolean followsTable = found != null && found.owner() != null;
-        if (acl.owner() != AccessControl.INITIAL.acl(address).owner() && !followsTable) {
-            statements.add("ALTER " + object + " OWNER TO " + name(acl.owner()));
+        Acl initial = AccessControl.INITIAL.acl(address);
+        long owner = catalog.access().acl(address).owner();
+        if (owner != initial.owner()) {
+            addOwner(address);
         }
-        addPrivileges(object, AccessControl.INITIAL.acl(address).withOwner(acl.owner()), acl);
+        addPrivileges(address, initial.withOwner(owner));
+    }
+
+    private String target(ObjectAddress address) {
+        return (address.kind().hasRows() ? ObjectKind.TABLE : address.kind()) + " "
+                + new DdlGenerator(catalog).address(address);
+    }
+
+    private void addOwner(ObjectAddress address) {
+        SchemaObject found = catalog.object(address.id());
+        if (found == null || found.owner() == null) { // Otherwise it follows its table.
+            statements.add("ALTER " + target(address) + " OWNER TO " + name(catalog.access().acl(address).owner()));
+        }
+    }
+
+    private void addPrivileges(ObjectAddress address, Acl initial) {
+        Acl acl = catalog.access().acl(address);
+        String object = target(address);
+        addPrivileges(object, initial, acl);
         for (ObjectAddress column : catalog.access().columnsWithAcl(address.id())) {
             String target = " (" + quote(Objects.requireNonNull(catalog.nameOf(column))) + ") ON " + object;
             addGrants(target, acl, catalog.access().acl(column).entries());
@@ -206,7 +263,7 @@ final class AccessScript {
     }
 
     private void addDifference(Acl acl, Acl excluded, String command, String clause) {
-        Map<String, Set<String>> privileges = new TreeMap<>();
+        Map<String, Set<String>> privileges = new LinkedHashMap<>(); // pg_dump reveals the order of the grantees.
         for (Acl.Entry entry : acl.entries()) {
             if (!excluded.entries().contains(entry)) {
                 privileges

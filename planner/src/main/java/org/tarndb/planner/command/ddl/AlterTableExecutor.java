@@ -527,7 +527,7 @@ final class AlterTableExecutor {
     }
 
     /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */
-    private boolean addWithConstant(ColumnDef column, Expr value) {
+    private boolean addWithConstant(ColumnDef column, Expr value, int number) {
         StatementContext context = ddl.session().context();
         StoredTimes times = context.session().services().storedTimes();
         Supplier<@Nullable Object> current =
@@ -543,7 +543,7 @@ final class AlterTableExecutor {
         } catch (TarnException e) {
             return false;
         }
-        alter(new TableAlteration.AddColumn(column, missing, readsTime ? current : null));
+        alter(new TableAlteration.AddColumn(column, missing, readsTime ? current : null, number));
         if (readsTime) {
             onTimeStored(column, timeReads);
         }
@@ -564,11 +564,18 @@ final class AlterTableExecutor {
                     column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
         }
         Set<Long> usedBefore = Set.copyOf(usedSequences);
-        addColumn(column);
+        int number = Objects.requireNonNullElse(add.number(), 0);
+        if (add.number() != null && !table.droppedColumnNumbers().contains(number)) {
+            throw errorAt(
+                    add,
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    table.describe() + " has no dropped column at position " + number);
+        }
+        addColumn(column, number);
         TableDef parent = ddl.current(table);
         for (TableDef partition : partitionsOf(parent)) {
             new AlterTableExecutor(ddl, partition, pending, new HashSet<>(usedBefore))
-                    .addColumn(PartitionParts.copy(ddl, column, parent, partition));
+                    .addColumn(PartitionParts.copy(ddl, column, parent, partition), partition.droppedColumnNumbers().contains(number) ? number : 0);
         }
 
         List<TableConstraint> keys = Lists.filter(node.constraints(), TableConstraint.ForeignKey.class::isInstance);
@@ -578,11 +585,11 @@ final class AlterTableExecutor {
         }
     }
 
-    private void addColumn(ColumnDef column) {
+    private void addColumn(ColumnDef column, int number) {
         Expr value = storedColumns.bind(
                 defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
-        if (column.isGenerated() || Exprs.isVolatile(value) || !addWithConstant(column, value)) {
-            alter(new TableAlteration.AddColumn(column.withNullable(true), null));
+        if (column.isGenerated() || Exprs.isVolatile(value) || !addWithConstant(column, value, number)) {
+            alter(new TableAlteration.AddColumn(column.withNullable(true), null, null, number));
             convert(column, defaultOf(column), ddl.forStoredSql());
             change(column);
         }

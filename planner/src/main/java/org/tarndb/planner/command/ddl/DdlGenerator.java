@@ -68,12 +68,12 @@ public final class DdlGenerator {
         this.definitions = new DumpDefinitions(catalog, session);
     }
 
-    static String name(SchemaObject object) {
+    public static String name(SchemaObject object) {
         return sibling(object, object.name().name());
     }
 
     /** Qualifies a name with the schema of an object. */
-    static String sibling(SchemaObject object, String name) {
+    public static String sibling(SchemaObject object, String name) {
         return (object.name().isTemporary() ? "pg_temp" : quote(object.name().schema())) + "." + quote(name);
     }
 
@@ -101,22 +101,28 @@ public final class DdlGenerator {
                 + (table.isPartitioned() ? " PARTITION BY " + new PgPartitions(catalog, table, definitions).key() : "");
     }
 
-    private String column(TableDef table, ColumnDef column) {
+    /** Returns the definition of a column. */
+    public String column(TableDef table, ColumnDef column) {
         String definition = quote(column.name()) + " " + declaredType(column) + (column.nullable() ? "" : " NOT NULL");
         String source = valueSource(table, column);
         if (source == null) {
             return definition;
         }
         if (column.isIdentity()) {
-            SequenceDef sequence = requireNonNull(catalog.sequenceOf(table, column.name()));
-            return definition + " " + source + " (SEQUENCE NAME " + name(sequence) + sequenceOptions(sequence.options())
-                    + (sequence.unlogged() == table.isUnlogged() ? "" : sequence.unlogged() ? " UNLOGGED" : " LOGGED")
-                    + ")";
+            return definition + " " + identity(table, column);
         }
         return definition + (column.isGenerated() ? " " + source : defaultClause(source));
     }
 
-    static String declaredType(ColumnDef column) {
+    /** Returns the GENERATED clause of an identity column, with the name and the options of its sequence. */
+    public String identity(TableDef table, ColumnDef column) {
+        SequenceDef sequence = requireNonNull(catalog.sequenceOf(table, column.name()));
+        return valueSource(table, column) + " (SEQUENCE NAME " + name(sequence) + sequenceOptions(sequence.options())
+                + (sequence.unlogged() == table.isUnlogged() ? "" : sequence.unlogged() ? " UNLOGGED" : " LOGGED")
+                + ")";
+    }
+
+    public static String declaredType(ColumnDef column) {
         Collation collation = Collation.of(column.type());
         DomainDef.Use domain = column.domain();
         return (domain == null ? type(column.type()) : name(domain.definition()) + (domain.array() ? "[]" : ""))
@@ -125,7 +131,7 @@ public final class DdlGenerator {
     }
 
     /** Returns the name of a type that is valid under every search path. */
-    static String type(SqlType type) {
+    public static String type(SqlType type) {
         if (type.kind() == TypeKind.ARRAY) {
             return type(type.element()) + "[]";
         }
@@ -273,7 +279,7 @@ public final class DdlGenerator {
                 + (key.isValidated() ? "" : key.isActive() ? " NOT VALID" : " ONLINE NOWAIT");
     }
 
-    static String addConstraint(TableDef table, String name) {
+    public static String addConstraint(TableDef table, String name) {
         return "ALTER TABLE " + name(table) + " ADD " + constraint(name);
     }
 
@@ -282,7 +288,7 @@ public final class DdlGenerator {
     }
 
     /** Returns the name of an object in the form that COMMENT ON and OWNED BY expect. */
-    String address(ObjectAddress address) {
+    public String address(ObjectAddress address) {
         String name = requireNonNull(catalog.nameOf(address));
         return switch (address.kind()) {
             case SCHEMA, DATABASE, PUBLISHED_TABLE, EXTENSION -> quote(name);
@@ -300,6 +306,12 @@ public final class DdlGenerator {
             case TRIGGER, POLICY -> quote(name) + " ON " + name(catalog.containerOf(address));
             default -> sibling(catalog.containerOf(address), name);
         };
+    }
+
+    /** Returns the statement that sets or removes a comment. */
+    public String comment(ObjectAddress address, @Nullable String text) {
+        return "COMMENT ON " + address.kind() + " " + address(address) + " IS "
+                + (text == null ? "NULL" : quoteLiteral(text));
     }
 
     String createPublication(PublicationDef publication) {

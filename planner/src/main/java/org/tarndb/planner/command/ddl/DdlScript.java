@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,11 +17,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.catalog.LargeObjectTables;
+import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.command.ddl.Definition.Kind;
 import org.tarndb.planner.constraint.CheckProofs;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -116,12 +120,33 @@ public final class DdlScript {
 
     private final List<String> statements = new ArrayList<>();
 
+    /** The subject of each statement. Two objects can have equal statements while they exchange their names. */
+    private final IdentityHashMap<String, Definition> definitions = new IdentityHashMap<>();
+
+    /** Selects the tables and domains whose defaults and constraints get statements of their own. */
+    private final Predicate<SchemaObject> isItemized;
+
+    /** The object whose handler is adding statements. */
+    private ObjectAddress dumped = ObjectAddress.DATABASE;
+
     private DdlScript(DdlGenerator ddl, Stream<SchemaObject> objects, @Nullable Sequences sequences) {
+        this(ddl, objects, sequences, object -> false);
+    }
+
+    private DdlScript(
+            DdlGenerator ddl,
+            Stream<SchemaObject> objects,
+            @Nullable Sequences sequences,
+            Predicate<SchemaObject> isItemized) {
+        this.isItemized = isItemized;
         this.catalog = ddl.catalog;
         this.ddl = ddl;
         this.sequences = sequences;
         this.objects = new LinkedHashSet<>(sorted(objects));
-        this.objects.forEach(object -> ObjectHandler.of(object).dump(object, this));
+        for (SchemaObject object : this.objects) {
+            dumped = ObjectAddress.of(object);
+            ObjectHandler.of(object).dump(object, this);
+        }
         this.objects.forEach(object -> TriggerCommands.dump(object, this));
     }
 
@@ -168,14 +193,60 @@ public final class DdlScript {
         return AccessScript.ofServer(catalog);
     }
 
+    /**
+     * Returns the statements for all permanent objects in schemas, and for the schemas, in the order of a dump.
+     *
+     * @param isItemized selects the tables and domains whose defaults and constraints get statements of their own
+     */
+    public static List<Definition> definitions(DdlGenerator ddl, Predicate<SchemaObject> isItemized) {
+        Catalog catalog = ddl.catalog;
+        DdlScript script = new DdlScript(ddl, permanentObjects(catalog), null, isItemized);
+        List<ObjectAddress> owned = new ArrayList<>();
+        for (String schema : catalog.schemas()) {
+            if (!SearchPath.isTemporary(schema) && !schema.equals(Catalog.PG_TOAST)) {
+                owned.add(ObjectAddress.schema(schema));
+                script.statements.add(
+                        script.about(ObjectAddress.schema(schema), Kind.CREATE, "CREATE SCHEMA " + quote(schema)));
+            }
+        }
+        script.addContent(Section.values());
+        script.addComments(true);
+        script.statements.addAll(script.policies);
+        script.objects.forEach(object -> owned.add(ObjectAddress.of(object)));
+        for (ObjectAddress address : owned) {
+            AccessScript.of(catalog, address)
+                    .forEach(statement -> script.statements.add(script.about(address, Kind.ACCESS, statement)));
+        }
+        return Lists.map(script.statements, statement -> Objects.requireNonNull(script.definitions.get(statement)));
+    }
+
+    /** Returns the statements that {@link #definitions} omits: roles, default privileges, publications and settings. */
+    public static List<String> ofSettings(Catalog catalog) {
+        DdlScript script = new DdlScript(new DdlGenerator(catalog), Stream.empty(), null);
+        script.statements.addAll(AccessScript.withoutObjects(catalog));
+        script.addPublicationsAndProperties();
+        return script.statements;
+    }
+
+    private static Stream<SchemaObject> permanentObjects(Catalog catalog) {
+        return catalog.objects().stream()
+                .filter(object -> !object.name().isTemporary() && !LargeObjectTables.includes(object));
+    }
+
+    /** Records the subject of a statement, and returns the statement. */
+    private String about(ObjectAddress subject, Kind kind, String statement) {
+        definitions.putIfAbsent(statement, new Definition(subject, kind, statement));
+        return statement;
+    }
+
+    boolean isItemized(SchemaObject object) {
+        return (object.kind() == ObjectKind.TABLE || object instanceof DomainDef) && isItemized.test(object);
+    }
+
     /** Returns the script for all permanent objects. A COPY statement marks the place of each table's rows. */
     public static List<String> ofDatabase(DdlGenerator ddl, Sequences sequences) {
         Catalog catalog = ddl.catalog;
-        DdlScript script = new DdlScript(
-                ddl,
-                catalog.objects().stream()
-                        .filter(object -> !object.name().isTemporary() && !LargeObjectTables.includes(object)),
-                sequences);
+        DdlScript script = new DdlScript(ddl, permanentObjects(catalog), sequences);
         if (catalog.collation().hasLocale()) {
             script.statements.add("SET DATABASE ICU_LOCALE "
                     + quoteLiteral(catalog.collation().locale()));
@@ -220,25 +291,29 @@ public final class DdlScript {
         }
         script.statements.addAll(script.policies);
         script.addRefreshes(); // They need the privileges of the owners.
-        catalog.publications().values().forEach(script::addPublication);
-        script.statements.addAll(PublicationCommands.dump(catalog));
+        script.addPublicationsAndProperties();
+        return script.statements;
+    }
+
+    private void addPublicationsAndProperties() {
+        catalog.publications().values().forEach(this::addPublication);
+        statements.addAll(PublicationCommands.dump(catalog));
         // Properties come last, so that loading does not retain history.
         for (DatabaseProperty property : DatabaseProperty.values()) {
             String value = catalog.withoutArchive().property(property);
             if (value != null && property != DatabaseProperty.ICU_LOCALE) {
-                script.statements.add("SET DATABASE " + property.name() + " " + quoteLiteral(value));
+                statements.add("SET DATABASE " + property.name() + " " + quoteLiteral(value));
             }
         }
-        return script.statements;
     }
 
     /** Adds a statement that creates an object. It follows those of the objects that the object depends on. */
     void create(SchemaObject object, String statement) {
-        creates.computeIfAbsent(object.id(), unused -> new ArrayList<>()).add(statement);
+        creates.computeIfAbsent(object.id(), unused -> new ArrayList<>()).add(about(ObjectAddress.of(object), Kind.CREATE, statement));
     }
 
     void add(Section section, String statement) {
-        sections.computeIfAbsent(section, unused -> new ArrayList<>()).add(statement);
+        sections.computeIfAbsent(section, unused -> new ArrayList<>()).add(about(dumped, section == Section.ROWS ? Kind.ROWS : Kind.OTHER, statement));
     }
 
     /**
@@ -247,7 +322,7 @@ public final class DdlScript {
      */
     boolean mayCloseCycle(SchemaObject object, StoredSql sql) {
         Set<Long> visited = new HashSet<>();
-        return sql.uses().stream()
+        return isItemized(object) || sql.uses().stream()
                 .anyMatch(used -> object.kind().isRelation() && !used.kind().isRoutine()
                         ? used.kind().isRelation()
                         : reaches(used, object, visited));
@@ -266,7 +341,7 @@ public final class DdlScript {
     /** Adds a part once all objects exist. */
     void defer(ObjectAddress part, String statement) {
         separate.add(part);
-        add(Section.DEFERRED, statement);
+        add(Section.DEFERRED, about(part, Kind.OTHER, statement));
     }
 
     /** Returns the constraint clauses for the CREATE statement of an object, and defers the other checks. */
@@ -302,7 +377,8 @@ public final class DdlScript {
         return sequences == null ? statement : block(ADD_CONSTRAINT.formatted(statement, statement));
     }
 
-    static String block(String body) {
+    /** Returns a DO statement. */
+    public static String block(String body) {
         return "DO " + (body.contains("$$") ? quoteLiteral(body) : "$$" + body + "$$");
     }
 
@@ -311,6 +387,7 @@ public final class DdlScript {
      * index that a view or routine names is created with its table instead.
      */
     void addKey(ObjectAddress part, boolean active, String statement) {
+        about(part, Kind.OTHER, statement);
         if (part.kind() == ObjectKind.INDEX
                 && Stream.of(part, part.as(ObjectKind.CONSTRAINT))
                         .flatMap(address -> catalog.dependentsOf(address).stream())
@@ -333,30 +410,30 @@ public final class DdlScript {
     }
 
     void addAttachment(String statement) {
-        attachments.add(statement);
+        attachments.add(about(dumped, Kind.ATTACH, statement));
     }
 
     /** Adds a statement that alters an index or a trigger, once all of them exist. */
-    void addAlteration(String statement) {
-        alterations.add(statement);
+    void addAlteration(ObjectAddress part, String statement) {
+        alterations.add(about(part, Kind.OTHER, statement));
     }
 
     /** Adds a statement about a trigger, which must not fire while the dump is loaded. */
     void addTrigger(ObjectAddress trigger, String statement) {
         separate.add(trigger);
-        triggers.add(statement);
+        triggers.add(about(trigger, Kind.OTHER, statement));
     }
 
     /** Adds a statement about a policy, which follows the creation of its roles. */
     void addPolicy(ObjectAddress policy, String statement) {
         separate.add(policy);
-        policies.add(statement);
+        policies.add(about(policy, Kind.OTHER, statement));
     }
 
     /** Completes an object after all have been created. Its CREATE statement needs only {@code uses}. */
     void replaceLater(SchemaObject object, List<ObjectAddress> uses, String statement) {
         initialUses.put(object.id(), uses);
-        replacements.add(statement);
+        replacements.add(about(dumped, Kind.OTHER, statement));
     }
 
     private void addContent(Section... included) {
@@ -417,14 +494,14 @@ public final class DdlScript {
         List<String> comments = new ArrayList<>();
         ObjectAddress defaultSchema = ObjectAddress.schema(Catalog.DEFAULT_SCHEMA);
         if (onSchemas && catalog.contains(defaultSchema) && catalog.comment(defaultSchema) == null) {
-            comments.add("COMMENT ON SCHEMA " + ddl.address(defaultSchema) + " IS NULL");
+            comments.add(about(defaultSchema, Kind.COMMENT, "COMMENT ON SCHEMA " + ddl.address(defaultSchema) + " IS NULL"));
         }
         catalog.comments().forEach((address, text) -> {
             boolean initial = address.equals(defaultSchema) && text.equals(Catalog.DEFAULT_SCHEMA_COMMENT);
             if (address.id() == 0
                     ? onSchemas && !initial
                     : address.kind() != ObjectKind.POLICY && objects.contains(catalog.object(address.id()))) {
-                comments.add("COMMENT ON " + address.kind() + " " + ddl.address(address) + " IS " + quoteLiteral(text));
+                comments.add(about(address, Kind.COMMENT, ddl.comment(address, text)));
             }
         });
         comments.stream().sorted().forEach(statements::add);

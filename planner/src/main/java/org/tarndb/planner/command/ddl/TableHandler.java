@@ -54,7 +54,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
         List<String> checks = script.inlineChecks(
                 table,
                 table.checks().stream()
-                        .filter(check -> !script.ddl.isImplied(table, check)
+                        .filter(check -> (script.isItemized(table) || !script.ddl.isImplied(table, check))
                                 && (check.validated() || table.parentPart(check.id()) == null))
                         .toList());
         StoredSql query = table.query();
@@ -108,7 +108,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
                     ColumnTunings.actions(
                                     Integer.toString(i + 1),
                                     index.columns().get(i).tuning())
-                            .forEach(action -> script.addAlteration(
+                            .forEach(action -> script.addAlteration(ObjectAddress.index(index),
                                     "ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + action));
                 }
             }
@@ -130,7 +130,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
         for (TableDef partition : isComplete ? List.<TableDef>of() : script.catalog.partitionsOf(table)) {
             IndexDef copy = partition.index(partition.inheritedPart(index.id()));
             if (copy != null) {
-                script.addAlteration("ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + " ATTACH PARTITION "
+                script.addAlteration(ObjectAddress.index(index), "ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + " ATTACH PARTITION "
                         + DdlGenerator.sibling(partition, copy.name()));
             }
         }

@@ -353,7 +353,7 @@ public final class TriggerCommands {
             }
             if (trigger.mode() != TriggerDef.Mode.ORIGIN) {
                 String action = trigger.mode() == TriggerDef.Mode.DISABLED ? "DISABLE" : "ENABLE " + trigger.mode();
-                script.addAlteration("ALTER TABLE "
+                script.addAlteration(address, "ALTER TABLE "
                         + (relation instanceof TableDef table && table.isPartitioned() ? "ONLY " : "")
                         + DdlGenerator.name(relation) + " " + action + " TRIGGER " + Identifiers.quote(trigger.name()));
             }

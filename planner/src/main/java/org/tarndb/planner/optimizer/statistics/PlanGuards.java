@@ -99,11 +99,21 @@ public final class PlanGuards {
     private final Map<Object, Double> outcomes = new HashMap<>();
     private int estimates;
     private boolean hidesRows;
+    private boolean assumesFewRows;
 
     /** Observes an execution. While a statement is only being prepared, its parameters are unknown. */
     public PlanGuards(ReadView view, EvaluationContext execution) {
         this.view = view;
         this.execution = execution;
+    }
+
+    /** Requests a plan for the repair of a stage, in which only the earlier versions of tables are large. */
+    public void assumeFewRows() {
+        assumesFewRows = true;
+    }
+
+    boolean assumesFewRows() {
+        return assumesFewRows;
     }
 
     /** Returns an instance for a plan that must be correct for every execution. */

@@ -103,7 +103,9 @@ public final class RowEstimator {
         }
         CatalogTable table = CatalogTable.of(rel);
         if (table != null) {
-            return statistics.rows(table.table());
+            return statistics.guards().assumesFewRows() && !table.isEarlierVersion()
+                    ? PlanGuards.MIN_COUNT
+                    : statistics.rows(table.table());
         }
         Double rows = cache.get(rel);
         if (rows == null) {

@@ -1,0 +1,57 @@
+package org.tarndb.planner.function.builtin;
+
+import static org.tarndb.planner.function.builtin.SystemFunctions.services;
+
+import java.util.stream.Collectors;
+import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.storage.codec.RowAddresses;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+
+/** The function that returns the script to undo a migration, and those that the script calls. */
+final class UndoFunctions implements FunctionLibrary {
+    @Override
+    public void declare(Declarations d) {
+        d.scalar(
+                        "tarn_undo() -> text",
+                        "[Script](undo.md) that reverses the last committed migration.",
+                        a -> services(a).catalog().undoScript(null, a.context()))
+                .stable();
+        d.scalar(
+                        "tarn_undo(id bigint) -> text",
+                        "Script that reverses a migration, or the last one if `id` is null.",
+                        a -> services(a).catalog().undoScript(a.isNull(0) ? null : a.integer(0), a.context()))
+                .neverNull()
+                .stable();
+        d.scalar(
+                        "tarn_undo_verify(id bigint) -> boolean",
+                        "Fails unless the definitions that a migration changed have their earlier form.",
+                        a -> {
+                            services(a).catalog().verifyUndo(a.integer(0));
+                            return true;
+                        })
+                .stable();
+        d.scalar(
+                        "tarn_conflict(message text, keys text[]) -> boolean",
+                        "Fails with 55000, and lists the keys of the conflicting rows.",
+                        UndoFunctions::fail)
+                .neverNull()
+                .volatileResult();
+        d.scalar(
+                "tarn_row_key(tid) -> bytea",
+                "The part of a `ctid` that updates preserve.",
+                a -> RowAddresses.rowKey((String) a.value(0)));
+    }
+
+    private static Object fail(Arguments a) {
+        TarnException error = new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, a.isNull(0) ? "conflict" : a.text(0));
+        throw a.isNull(1)
+                ? error
+                : error.withDetail(SqlType.elements(a.value(1)).stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", ", "The rows include ", ".")));
+    }
+}

@@ -1,0 +1,169 @@
+package org.tarndb.planner.undo;
+
+import static org.tarndb.parser.Identifiers.quote;
+import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.command.ddl.DdlGenerator;
+import org.tarndb.planner.constraint.CheckProofs;
+import org.tarndb.planner.undo.RowChanges.Pair;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The statements that fail if a row makes the undo ambiguous. Each fills a temporary table, and so runs as a stage,
+ * which also sees the rows that are written until the commit. They use the definitions after the migration.
+ */
+record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
+    private static final int LISTED_ROWS = 10;
+
+    /** Returns the condition that two versions of a table with the same key have the same row. */
+    static String sameKey(String alias, TableDef table, String otherAlias, TableDef other) {
+        List<String> first = Values.key(alias, table);
+        List<String> second = Values.key(otherAlias, other);
+        return String.join(" AND ", Lists.map(Lists.range(first.size()), i -> first.get(i) + " = " + second.get(i)));
+    }
+
+    /** Returns the condition that row {@code t} is row {@code a}, and has not been written since. */
+    static String isUnwritten(TableDef table) {
+        List<String> conditions = new ArrayList<>(List.of(sameKey("t", table, "a", table)));
+        for (int i = 0; i < table.columns().size(); i++) {
+            ColumnDef column = table.columns().get(i);
+            if (!table.primaryKey().contains(i) && !column.isGenerated()) {
+                conditions.add(Values.same(Values.of("t", column), Values.of("a", column), column.type()));
+            }
+        }
+        return String.join("\n        AND ", conditions);
+    }
+
+    static String notExists(String item, String condition) {
+        return "NOT EXISTS (SELECT FROM " + item + " WHERE " + condition + ")";
+    }
+
+    void ofNewTable(TableDef table) {
+        add(
+                table,
+                current(table),
+                notExists(migration.afterItem(table.id()), isUnwritten(table)),
+                table.describe() + " would be dropped, but has been written since",
+                "To discard these rows, delete the next statement.");
+    }
+
+    /** Checks a column for values that are neither those of the migration nor, in a new row, its constant default. */
+    void ofNewColumn(TableDef table, int ordinal) {
+        ColumnDef column = table.columns().get(ordinal);
+        SqlType type = column.type();
+        String value = Values.of("t", column);
+        String sql = column.effectiveDefault();
+        String fromDefault = sql == null || column.isIdentity() || !CheckProofs.dependsOnlyOnRow(table, sql)
+                ? value + " IS NOT NULL"
+                : Values.differs(value, "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type), type);
+        String from = current(table);
+        String condition = fromDefault;
+        Object missing = table.missingValue(ordinal);
+        if (migration.rows(table.id(), true) != null) {
+            from += " LEFT JOIN " + migration.afterItem(table.id()) + " ON " + sameKey("t", table, "a", table);
+            condition = "CASE WHEN " + Values.key("a", table).get(0) + " IS NULL THEN " + fromDefault + " ELSE "
+                    + Values.differs(value, Values.of("a", column), type) + " END";
+        } else if (missing != null) {
+            condition += " AND " + Values.differs(value, type.literal(missing) + Values.cast(type), type);
+        }
+        add(
+                table,
+                from,
+                condition,
+                describe(table, column) + " would be dropped, but has been written since",
+                "To discard these values, delete the next statement.");
+    }
+
+    private static ColumnDef withOwnDefault(ColumnDef column) {
+        return column.expression() != null
+                ? column
+                : column.withDefault(Objects.requireNonNull(column.scalarDomain()).value().expression());
+    }
+
+    /** Checks that the rows for which no earlier value exists can do without one. */
+    void ofRequiredColumn(RowChanges rows, ColumnDef column) {
+        add(
+                rows.after,
+                current(rows.after),
+                rows.isReplaced
+                        ? "true"
+                        : notExists(migration.beforeItem(rows.before.id()), sameKey("t", rows.after, "b", rows.before)),
+                describe(rows.before, column) + " is NOT NULL, but newer rows have no value for it",
+                "To give them one, delete the next statement, and add an UPDATE before the NOT NULL constraint.");
+    }
+
+    void ofOldType(RowChanges rows, Pair pair) {
+        TableDef table = rows.after;
+        String value = Values.of("t", pair.after());
+        String misfit = Values.misfit(value, pair.after().type(), pair.before().type());
+        if (misfit != null) {
+            String unwritten = sameKey("t", table, "a", table) + " AND "
+                    + Values.same(value, Values.of("a", pair.after()), pair.after().type());
+            add(
+                    table,
+                    current(table),
+                    rows.changed.contains(pair)
+                            ? misfit + "\n    AND " + notExists(migration.afterItem(table.id()), unwritten)
+                            : misfit,
+                    describe(table, pair.after()) + " has newer values that do not fit type "
+                            + pair.before().type(),
+                    "Correct these rows, or delete the next statement and edit the USING clause below.");
+        }
+    }
+
+    /** Checks that the rows whose earlier key is unknown have been neither updated nor deleted. */
+    void ofMovedRows(RowChanges rows) {
+        TableDef table = rows.after;
+        String condition = notExists(current(table), isUnwritten(table));
+        if (!rows.isReplaced) {
+            List<String> same = new ArrayList<>(List.of(sameKey("a", table, "b", rows.before)));
+            for (Pair pair : Lists.filter(rows.pairs, rows.changed::contains)) {
+                same.add(Values.same(
+                        Values.of("a", pair.after()) + "::text", Values.of("b", pair.before()) + "::text", SqlType.TEXT));
+            }
+            condition += "\n    AND " + notExists(migration.beforeItem(table.id()), String.join(" AND ", same));
+        }
+        add(
+                table,
+                null,
+                condition,
+                "the keys of " + table.describe() + " were changed, and such rows have been written since",
+                "To restore the earlier rows in addition to the written ones, delete the next statement.");
+    }
+
+    private static String current(TableDef table) {
+        return DdlGenerator.name(table) + " t";
+    }
+
+    private static String describe(TableDef table, ColumnDef column) {
+        return "column \"" + column.name() + "\" of " + table.describe();
+    }
+
+    /** @param from the FROM clause, or null to check the rows as they were after the migration */
+    private void add(TableDef table, @Nullable String from, String condition, String problem, String remedy) {
+        String alias = from == null ? "a" : "t";
+        List<String> key = Lists.map(Lists.range(table.primaryKey().size()), part -> {
+            ColumnDef column = table.columns().get(table.primaryKey().get(part));
+            // The temporary table must not keep a type from being dropped.
+            return Values.of(alias, column) + (column.typeAddresses().isEmpty() ? "" : "::text") + " AS "
+                    + quote("key" + (part + 1));
+        });
+        String row = "left(ROW(" + alias + ".*)::text, 200)";
+        script.add(
+                "Fails if " + problem + ". " + remedy,
+                "CREATE TEMP TABLE " + script.nextCheckName() + " ON COMMIT DROP AS WITH found AS NOT MATERIALIZED (\n"
+                        + "    SELECT " + (key.isEmpty() ? row + " AS key1" : String.join(", ", key)) + " FROM "
+                        + (from == null ? migration.afterItem(table.id()) : from)
+                        + "\n    WHERE " + condition + ")\nSELECT *, tarn_conflict("
+                        + quoteLiteral("cannot undo migration " + migration.entry().id() + ": " + problem)
+                        + ",\n    ARRAY(SELECT " + (key.isEmpty() ? "key1" : "ROW(found.*)::text") + " FROM found LIMIT "
+                        + LISTED_ROWS + ")) FROM found");
+    }
+}

@@ -1,0 +1,41 @@
+package org.tarndb.planner.undo;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.planner.command.ddl.DdlGenerator;
+import org.tarndb.storage.catalog.SchemaObject;
+
+/** The text of a script. Not thread-safe. */
+final class Script {
+    private final List<String> lines = new ArrayList<>();
+    private int checks;
+
+    void add(String statement) {
+        lines.add(statement + ";");
+    }
+
+    /** Adds a statement after a comment. A line break in a name cannot end the comment. */
+    void add(String comment, String statement) {
+        lines.add("\n-- " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "));
+        add(statement);
+    }
+
+    void alter(SchemaObject object, String action) {
+        add("ALTER " + object.kind() + " " + DdlGenerator.name(object) + " " + action);
+    }
+
+    /** Ends the scope of the last comment. */
+    void addBreak() {
+        lines.add("");
+    }
+
+    /** Returns a name for the temporary table of a check. */
+    String nextCheckName() {
+        return "undo_check_" + ++checks;
+    }
+
+    @Override
+    public String toString() {
+        return String.join("\n", lines).strip() + "\n";
+    }
+}

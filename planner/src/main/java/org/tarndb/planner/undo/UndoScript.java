@@ -1,0 +1,509 @@
+package org.tarndb.planner.undo;
+
+import static org.tarndb.parser.Identifiers.quote;
+import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.tarndb.planner.catalog.LargeObjectTables;
+import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.command.ddl.AccessScript;
+import org.tarndb.planner.command.ddl.DdlGenerator;
+import org.tarndb.planner.command.ddl.DdlScript;
+import org.tarndb.planner.command.ddl.Definition;
+import org.tarndb.planner.command.ddl.Definition.Kind;
+import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.Acl;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RowSecurity;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SequenceOptions;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.SequencePosition;
+
+/**
+ * The script that reverses a migration. It compares the dumps before and after the migration, drops what only the later
+ * one has, and runs the statements of the earlier one that are then missing. Not thread-safe.
+ */
+public final class UndoScript {
+    private final UndoneMigration migration;
+    private final Catalog before;
+    private final Catalog after;
+    private final Authorizer user;
+    private final SessionCatalog session;
+    private final DdlGenerator earlierDdl;
+    private final DdlGenerator laterDdl;
+    private final Renames renames;
+    private final Drops drops;
+    private final Script script = new Script();
+    private final RowMerge merge;
+
+    /** The tables that exist before and after the migration, by ID. */
+    private final Map<Long, TableUndo> tables = new LinkedHashMap<>();
+    /** The statements that only the later dump has. */
+    private final List<Definition> surplus = new ArrayList<>();
+    /** The statements of the earlier dump that the script has yet to add. */
+    private final Set<Definition> missing = new LinkedHashSet<>();
+    /** The objects that have statements in the later dump. Any other is created and dropped with one of these. */
+    private final Set<ObjectAddress> dumped = new HashSet<>();
+    /** The IDs of the objects that the script changes. */
+    private final Set<Long> affected = new TreeSet<>();
+
+    /** The IDs of the tables whose columns and rows have been restored. */
+    private final Set<Long> restored = new HashSet<>();
+    /** The statements that make writers wait. */
+    private final List<String> lastStatements = new ArrayList<>();
+
+    private UndoScript(UndoneMigration migration, Authorizer user, SessionCatalog session) {
+        this.migration = migration;
+        this.before = migration.before();
+        this.after = migration.after();
+        this.user = user;
+        this.session = session;
+        this.earlierDdl = new DdlGenerator(before, session);
+        this.laterDdl = new DdlGenerator(after, session);
+        this.renames = new Renames(before, after, session);
+        this.drops = new Drops(after, address -> !before.contains(address));
+        this.merge = new RowMerge(migration, script, column -> column.typeAddresses().stream()
+                .anyMatch(type -> !isKept(type.id()) && !(before.object(type.id()) instanceof DomainDef && !Values.isUserDefined(column.type()))));
+    }
+
+    /**
+     * Returns the script. The caller must hold a pin.
+     *
+     * @param user the user, with the current catalog
+     * @throws TarnException INSUFFICIENT_PRIVILEGE unless the user may alter the objects and read all their rows
+     */
+    public static String of(UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
+        UndoScript undo = new UndoScript(migration, user, session);
+        migration.point().tableIds().forEach(undo::requireReader); // Before any row is read
+        undo.plan(cancellation);
+        undo.authorize();
+        return undo.write();
+    }
+
+    private boolean isKept(long id) {
+        SchemaObject object = after.object(id);
+        return object != null && before.object(id) != null && !drops.contains(ObjectAddress.of(object));
+    }
+
+    private void plan(Cancellation cancellation) {
+        DdlGenerator renamedDdl = new DdlGenerator(renames.catalog(), session);
+        Predicate<SchemaObject> isInBoth = object -> before.object(object.id()) != null && after.object(object.id()) != null;
+        List<Definition> earlier = DdlScript.definitions(earlierDdl, isInBoth);
+        List<Definition> later = Lists.filter(
+                DdlScript.definitions(renamedDdl, isInBoth), definition -> after.contains(definition.subject()));
+        Set<String> earlierKeys = new HashSet<>(Lists.map(earlier, UndoScript::keyOf));
+        later.forEach(definition -> dumped.add(definition.subject()));
+        surplus.addAll(Lists.filter(later, definition -> !earlierKeys.contains(keyOf(definition))));
+        for (Definition definition : surplus) { // Tables come first, because they take their sequences with them.
+            if (definition.subject().kind() == ObjectKind.TABLE && !before.contains(definition.subject()) && !isPartitionOfNewTable(definition.subject())) {
+                drops.add(definition.subject());
+            }
+        }
+        for (TableDef old : before.tables()) {
+            if (old.kind() == ObjectKind.TABLE && dumped.contains(ObjectAddress.of(old))) {
+                RowChanges rows = new RowChanges(old, after.requireTable(old.id()), migration, cancellation);
+                TableUndo table = new TableUndo(rows, renames.catalog().requireTable(old.id()), drops);
+                tables.put(old.id(), table);
+                table.planDrops(after.referencesToRowsOf(rows.after), earlierDdl, renamedDdl);
+            }
+        }
+        Stream.concat(
+                        surplus.stream().filter(definition -> isParentFirst(definition.subject())),
+                        surplus.stream().filter(definition -> !isParentFirst(definition.subject())))
+                .filter(this::needsDrop)
+                .forEach(definition -> drops.add(definition.subject()));
+        Set<String> kept = new HashSet<>();
+        later.stream().filter(definition -> !drops.contains(definition.subject())).forEach(definition -> kept.add(keyOf(definition)));
+        earlier.stream().filter(definition -> !kept.contains(keyOf(definition))).forEach(missing::add);
+        affected.addAll(drops.objectIds());
+        Stream.concat(surplus.stream(), missing.stream()).forEach(definition -> affected.add(definition.subject().id()));
+        renames.statements.forEach(rename -> affected.add(rename.subject().id()));
+        tables.values().stream().filter(TableUndo::usesRows).forEach(table -> affected.add(table.rows.before.id()));
+        affected.remove(0L);
+    }
+
+    /** Returns a key that is equal for equal statements about the same object. Its parts may have been created again. */
+    private static String keyOf(Definition definition) {
+        return definition.subject().id() + " " + definition.sql();
+    }
+
+    private boolean isPartitionOfNewTable(ObjectAddress table) {
+        TableDef parent = after.parentOf(after.object(table.id()));
+        return parent != null && before.object(parent.id()) == null;
+    }
+
+    /** Returns false for the copy of a part in a partition, which normally goes with the original. */
+    private boolean isParentFirst(ObjectAddress subject) {
+        return after.inheritedFrom(subject) == null;
+    }
+
+    /** Returns whether only dropping its subject reverses a statement that the earlier dump lacks. */
+    private boolean needsDrop(Definition definition) {
+        ObjectAddress subject = definition.subject();
+        if (subject.id() == 0 || definition.kind() == Kind.COMMENT || definition.kind() == Kind.ACCESS) {
+            return false;
+        }
+        if (subject.kind().isPart()) {
+            return isParentFirst(subject) || !followsParent(subject.id());
+        }
+        return !before.contains(subject)
+                || !(subject.kind() == ObjectKind.TABLE
+                        || subject.kind() == ObjectKind.SEQUENCE
+                        || subject.kind().isRoutine()
+                        || after.object(subject.id()) instanceof DomainDef);
+    }
+
+    /** Returns whether a table stays attached to its parent, whose column changes then extend to it. */
+    private boolean followsParent(long tableId) {
+        return after.parentOf(after.object(tableId)) != null
+                && Lists.noneMatch(surplus, definition -> definition.kind() == Kind.ATTACH && definition.subject().id() == tableId);
+    }
+
+    private void requireReader(long tableId) {
+        Catalog catalog = newestWith(tableId);
+        if (catalog.object(tableId) instanceof TableDef table
+                && !(catalog.table(tableId) == user.catalog().table(tableId)
+                        ? user.canReadAll(table)
+                        : user.isAdministrator() || (user.inherits(catalog.ownerOf(table)) && !RowSecurity.of(table).enabled()))) {
+            throw Authorizer.denied(table);
+        }
+    }
+
+    private Catalog newestWith(long id) {
+        return user.catalog().object(id) != null ? user.catalog() : after.object(id) != null ? after : before;
+    }
+
+    private void authorize() {
+        for (long id : affected) {
+            Catalog catalog = newestWith(id);
+            SchemaObject object = Objects.requireNonNull(catalog.object(id));
+            if (!user.inherits(catalog.ownerOf(object))) {
+                throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of " + object.describe());
+            }
+        }
+        for (Definition definition : Lists.concat(surplus, List.copyOf(missing))) {
+            ObjectAddress schema = definition.subject();
+            Catalog catalog = user.catalog().contains(schema) ? user.catalog() : after.contains(schema) ? after : before;
+            if (schema.id() == 0 && !user.inherits(catalog.access().acl(schema).owner())) {
+                throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of schema " + schema.name());
+            }
+        }
+    }
+
+    private String write() {
+        long id = migration.entry().id();
+        script.add("Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.", "BEGIN");
+        script.add("SET LOCAL online_ddl = prefer");
+        script.add("SET LOCAL online_dml = on");
+        if (missing.stream().anyMatch(definition -> definition.subject().kind().isRoutine())) {
+            script.add("SET LOCAL check_function_bodies = off");
+        }
+        boolean isCurrent = addRefusals();
+        List<TableDef> withRows = new ArrayList<>(Lists.filter(
+                List.copyOf(after.tables()),
+                table -> tables.containsKey(table.id())
+                        ? tables.get(table.id()).usesRows()
+                        : table.kind() == ObjectKind.TABLE && !table.isPartitioned() && drops.contains(ObjectAddress.of(table))));
+        withRows.forEach(table -> script.add(
+                "Triggers do not fire for this transaction's writes. They keep firing for all others.",
+                "ALTER TABLE " + DdlGenerator.name(table) + " DISABLE TRIGGER USER"));
+        Predicate<ObjectAddress> isForeignKey = address -> address.kind() == ObjectKind.CONSTRAINT
+                && after.object(address.id()) instanceof TableDef table
+                && table.foreignKey(address.part()) != null
+                && after.inheritedFrom(address) == null;
+        addDrops(isForeignKey);
+        Conflicts conflicts = new Conflicts(migration, laterDdl, script);
+        for (TableDef table : withRows) {
+            if (tables.containsKey(table.id())) {
+                tables.get(table.id()).addChecks(conflicts, merge);
+            } else {
+                conflicts.ofNewTable(table);
+            }
+        }
+        script.addBreak();
+        detach();
+        addDrops(isForeignKey.negate().and(address -> !isType(address)));
+        List<String> lateDrops = renameTypes();
+        addMissing(definition -> definition.kind() == Kind.CREATE && definition.subject().id() == 0);
+        renames.statements.stream().filter(rename -> !drops.contains(rename.subject())).forEach(rename -> script.add(rename.sql()));
+        restoreObjects(withRows);
+        lateDrops.forEach(script::add);
+        surplus.stream()
+                .filter(definition -> definition.kind() == Kind.CREATE && definition.subject().id() == 0)
+                .forEach(definition -> script.add("DROP SCHEMA " + quote(definition.subject().name())));
+        lastStatements.forEach(sql -> script.add("Moves the sequence past the values of newer rows.", sql));
+        if (isCurrent) {
+            script.add("Fails unless the definitions have their earlier form.", "SELECT tarn_undo_verify(" + id + ")");
+        }
+        script.add("COMMIT");
+        return script.toString();
+    }
+
+    /** Adds statements that fail for what is known to be ambiguous. Returns false if the definitions have changed since. */
+    private boolean addRefusals() {
+        Map<String, Set<String>> migrated = UndoneMigration.dump(after, session);
+        Map<String, Set<String>> current = UndoneMigration.dump(user.catalog(), session);
+        Set<String> changed = new TreeSet<>();
+        Set<Long> tableIds = new HashSet<>(affected);
+        for (long id : affected) {
+            for (Catalog catalog : List.of(before, after)) {
+                Stream.ofNullable(catalog.object(id))
+                        .filter(object -> !Objects.equals(migrated.get(object.describe()), current.get(object.describe()))
+                                || (object instanceof TableDef && after.object(id) != null && user.catalog().object(id) == null))
+                        .forEach(object -> changed.add(object.describe()));
+            }
+            TableDef table = user.catalog().table(id);
+            if (table != null && tables.containsKey(id) && tables.get(id).rows.needsWrites()) {
+                user.catalog().referencesToRowsOf(table).stream() // A newer key could cascade.
+                        .filter(reference -> !after.contains(ObjectAddress.of(ObjectKind.CONSTRAINT, reference.table().id(), reference.key().id())))
+                        .forEach(reference -> changed.add(reference.table().describe()));
+            }
+        }
+        List<Long> later = migration.laterMigrations(tableIds);
+        String prefix = "cannot undo migration " + migration.entry().id() + ": ";
+        if (!changed.isEmpty() || !later.isEmpty()) {
+            refuse(
+                    "Undo the later migration first, or adapt this script to it and delete the next statement.",
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    prefix + (changed.isEmpty()
+                            ? "the later migration " + later.get(0) + " has changed the same tables"
+                            : "a later migration has changed " + String.join(", ", changed)));
+        }
+        boolean hasLargeObjects = migration.point().tableIds().stream()
+                .flatMap(id -> Stream.ofNullable(after.object(id)))
+                .anyMatch(LargeObjectTables::includes);
+        if (hasLargeObjects || !DdlScript.ofSettings(before).equals(DdlScript.ofSettings(renames.catalog()))) {
+            refuse(
+                    "Add the statements that reverse those changes, if any are needed, and delete the next statement.",
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    prefix + "it has changed " + (hasLargeObjects ? "large objects" : "a role, a publication, default privileges or a setting of the database"));
+        }
+        return changed.isEmpty();
+    }
+
+    private void refuse(String remedy, ErrorCode code, String message) {
+        script.add(
+                remedy,
+                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + code.sqlState() + "',\n    MESSAGE = " + quoteLiteral(message) + "; END"));
+    }
+
+    /** Detaches the partitions and sequences that must not go with their new parents. */
+    private void detach() {
+        for (Definition definition : surplus) {
+            SchemaObject object = after.object(definition.subject().id());
+            if (object != null && definition.kind() == Kind.ATTACH && before.object(object.id()) != null) {
+                script.alter(Objects.requireNonNull(after.parentOf(object)), "DETACH PARTITION " + DdlGenerator.name(object));
+            }
+        }
+        for (SequenceDef sequence : after.objects(SequenceDef.class)) {
+            ObjectAddress owner = sequence.owner();
+            if (owner != null && before.object(sequence.id()) instanceof SequenceDef old && !sequence.isIdentityIn(after)
+                    && (drops.contains(owner) || !owner.equals(old.owner()))) {
+                script.alter(sequence, "OWNED BY NONE");
+                if (old.owner() != null) {
+                    missing.add(new Definition(ObjectAddress.of(old), Kind.OTHER, "ALTER SEQUENCE " + DdlGenerator.name(old) + " OWNED BY " + earlierDdl.address(old.owner())));
+                }
+            }
+        }
+        tables.forEach((id, table) -> {
+            if (!followsParent(id)) {
+                table.dropGenerations(script);
+            }
+        });
+    }
+
+    /** Returns whether an object can be dropped only when the columns have their earlier types. */
+    private static boolean isType(ObjectAddress address) {
+        return Set.of(ObjectKind.TYPE, ObjectKind.COLLATION, ObjectKind.EXTENSION).contains(address.kind());
+    }
+
+    private void addDrops(Predicate<ObjectAddress> selected) {
+        for (ObjectAddress address : drops.ordered) {
+            boolean isImplied = address.kind() == ObjectKind.COLUMN
+                    ? followsParent(address.id())
+                    : !address.kind().isPart() && !dumped.contains(address);
+            if (selected.test(address) && !isImplied) {
+                script.add(drops.statement(address, laterDdl));
+            }
+        }
+    }
+
+    /** Frees the names of the types that are dropped last, and returns the statements that drop them. */
+    private List<String> renameTypes() {
+        List<String> statements = new ArrayList<>();
+        for (ObjectAddress address : Lists.filter(drops.ordered, type -> isType(type) && dumped.contains(type))) {
+            SchemaObject type = after.containerOf(address);
+            if (address.kind() != ObjectKind.EXTENSION && (before.isNameInUse(type.name()) || before.contains(address))) {
+                String name = "tarn_undo_" + type.id();
+                script.alter(type, "RENAME TO " + quote(name));
+                statements.add("DROP " + type.kind() + " " + DdlGenerator.sibling(type, name));
+            } else {
+                statements.add(drops.statement(address, laterDdl));
+            }
+        }
+        return statements;
+    }
+
+    private void restoreObjects(List<TableDef> withRows) {
+        List<Definition> access = Lists.filter(Lists.concat(surplus, List.copyOf(missing)), definition -> definition.kind() == Kind.ACCESS || definition.kind() == Kind.CREATE);
+        for (Definition definition : DdlScript.definitions(earlierDdl, object -> after.object(object.id()) != null)) {
+            TableUndo table = tables.get(definition.subject().id());
+            if (definition.kind() != Kind.CREATE) {
+                continue;
+            } else if (table == null) {
+                addMissing(other -> other.equals(definition));
+            } else if (affected.contains(definition.subject().id()) || table.rows.before.isPartitioned()) {
+                restoreTable(table, definition);
+            }
+        }
+        for (SequenceDef old : before.objects(SequenceDef.class)) {
+            restoreSequence(old);
+        }
+        for (TableDef table : withRows) {
+            TableDef current = Objects.requireNonNullElse(user.catalog().table(table.id()), table);
+            for (TriggerDef trigger : isKept(table.id()) ? current.triggers() : List.<TriggerDef>of()) {
+                if (trigger.mode() != TriggerDef.Mode.DISABLED && !drops.contains(ObjectAddress.of(ObjectKind.TRIGGER, table.id(), trigger.id()))) {
+                    script.alter(
+                            before.requireTable(table.id()),
+                            "ENABLE " + (trigger.mode() == TriggerDef.Mode.ORIGIN ? "" : trigger.mode() + " ") + "TRIGGER " + quote(trigger.name()));
+                }
+            }
+        }
+        for (Definition definition : surplus) {
+            if (definition.kind() == Kind.COMMENT && !drops.contains(definition.subject()) && (definition.subject().id() != 0 || before.contains(definition.subject()))) {
+                boolean isInitial = definition.subject().equals(ObjectAddress.schema(Catalog.DEFAULT_SCHEMA));
+                script.add(new DdlGenerator(renames.catalog(), session).comment(definition.subject(), isInitial ? Catalog.DEFAULT_SCHEMA_COMMENT : null));
+            }
+        }
+        addMissing(definition -> definition.kind() != Kind.ACCESS);
+        restoreAccess(access);
+        for (TableDef view : before.tables()) {
+            if (view.kind() == ObjectKind.MATERIALIZED_VIEW && view.isPopulated()
+                    && (!isKept(view.id()) || migration.rows(view.id(), false) != null)) {
+                script.add("REFRESH MATERIALIZED VIEW " + DdlGenerator.name(view));
+            }
+        }
+    }
+
+    private void restoreTable(TableUndo table, Definition create) {
+        long id = create.subject().id();
+        if (!restored.add(id)) {
+            return;
+        }
+        missing.removeIf(definition -> definition.subject().id() == id && (definition.kind() == Kind.CREATE || definition.kind() == Kind.ROWS));
+        table.resetOptions(script);
+        if (!followsParent(id)) {
+            List<TableUndo> tree = new ArrayList<>(List.of(table));
+            for (int i = 0; i < tree.size(); i++) {
+                after.partitionsOf(tree.get(i).rows.after).stream()
+                        .filter(partition -> followsParent(partition.id()))
+                        .forEach(partition -> tree.add(tables.get(partition.id())));
+            }
+            table.restore(tree, script, merge, earlierDdl, this::restorePart);
+        }
+    }
+
+    /** Adds the statements for a part ahead of their place in the dump, after the sequences that it uses. */
+    private void restorePart(ObjectAddress part) {
+        for (Dependency edge : before.dependenciesOf(before.containerOf(part))) {
+            if (edge.dependent().equals(part) && !edge.referenced().kind().isPart() && !tables.containsKey(edge.referenced().id())) {
+                addMissing(definition -> definition.kind() == Kind.CREATE && definition.subject().equals(edge.referenced()));
+            }
+        }
+        addMissing(definition -> definition.subject().equals(part) && definition.kind() == Kind.OTHER);
+    }
+
+    private void addMissing(Predicate<Definition> selected) {
+        for (Definition definition : missing.stream().filter(selected).toList()) {
+            missing.remove(definition);
+            ObjectAddress subject = definition.subject();
+            SchemaObject object = before.object(subject.id());
+            boolean exists = isKept(subject.id());
+            if (definition.kind() == Kind.ROWS) {
+                script.add("Restores the rows of a dropped table.", merge.insert(before.requireTable(subject.id())));
+            } else if (definition.kind() == Kind.CREATE && exists) {
+                if (subject.kind().isRoutine()) {
+                    script.add(definition.sql().replaceFirst("CREATE ", "CREATE OR REPLACE "));
+                }
+            } else if (definition.kind() == Kind.COMMENT || !exists || !followsParent(subject.id()) || before.inheritedFrom(subject) == null) {
+                script.add(definition.sql());
+                if (definition.kind() == Kind.CREATE && object instanceof SequenceDef sequence) {
+                    setPosition(sequence);
+                }
+            }
+        }
+    }
+
+    private void setPosition(SequenceDef sequence) {
+        SequencePosition position = migration.position(sequence);
+        if (position != null) {
+            script.add("SELECT setval(" + quoteLiteral(DdlGenerator.name(sequence)) + ", " + position.value() + ", " + position.called() + ")");
+        }
+    }
+
+    /** Restores the options of a sequence. One that still exists keeps its position, which writers may have used. */
+    private void restoreSequence(SequenceDef old) {
+        if (after.object(old.id()) instanceof SequenceDef migrated && isKept(old.id())) {
+            SequenceOptions options = old.options();
+            if (!options.equals(migrated.options())) {
+                script.alter(
+                        old,
+                        "AS " + options.type() + " INCREMENT BY " + options.increment() + " MINVALUE " + options.min() + " MAXVALUE "
+                                + options.max() + " START WITH " + options.start() + " CACHE " + options.cache() + (options.cycle() ? " CYCLE" : " NO CYCLE"));
+            }
+            return;
+        }
+        if (old.isIdentityIn(before)) {
+            setPosition(old);
+        }
+        ObjectAddress owner = old.owner();
+        if (owner != null && after.contains(owner)) {
+            boolean ascends = old.options().increment() > 0;
+            String name = DdlGenerator.name(old);
+            SequencePosition position = migration.position(old);
+            String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(owner))) + ")";
+            lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM " + DdlGenerator.name(before.containerOf(owner))
+                    + " HAVING " + last + (ascends ? " >= " : " <= ") + (position == null ? old.options().start() : position.value()));
+        }
+    }
+
+    /** Restores the owner and the privileges of the objects that are new, or in which they differ. */
+    private void restoreAccess(List<Definition> differences) {
+        List<Acl> defaults = Lists.map(user.catalog().access().defaultPrivileges(), scope -> user.catalog().access().acl(scope.address()));
+        Set<ObjectAddress> done = new HashSet<>();
+        for (Definition definition : differences) {
+            ObjectAddress address = definition.subject();
+            boolean exists = address.id() == 0 ? after.contains(address) : isKept(address.id());
+            if (before.contains(address) && (!exists || definition.kind() == Kind.ACCESS) && done.add(address)) {
+                List<Acl> current = new ArrayList<>(exists ? List.of(after.access().acl(address)) : defaults);
+                if (exists) {
+                    after.access().columnsWithAcl(address.id()).forEach(column -> current.add(after.access().acl(column)));
+                } else if (!defaults.isEmpty()) {
+                    current.add(Acl.initial(address.kind()));
+                }
+                AccessScript.replacing(before, address, current.isEmpty() ? null : current).forEach(script::add);
+            }
+        }
+    }
+}

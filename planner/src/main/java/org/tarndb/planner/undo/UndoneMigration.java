@@ -1,0 +1,154 @@
+package org.tarndb.planner.undo;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.command.ddl.DdlGenerator;
+import org.tarndb.planner.command.ddl.DdlScript;
+import org.tarndb.planner.command.ddl.Definition;
+import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.ddl.MigrationEntry;
+
+/**
+ * A committed migration with its restore point. The caller must hold a pin while it reads rows.
+ *
+ * @param version a confirmed version that has the restore point
+ */
+public record UndoneMigration(MigrationEntry entry, RestorePoint point, DatabaseVersion version) {
+    /** Returns a migration, or the last committed one for null. Throws unless it has a restore point. */
+    public static UndoneMigration find(Database database, @Nullable Long id) {
+        MigrationEntry entry = id == null
+                ? database.migrations().lastCommitted()
+                : database.migrations().entries().stream()
+                        .filter(other -> other.id() == id)
+                        .findFirst()
+                        .orElse(null);
+        if (entry == null) {
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_OBJECT,
+                    id == null ? "no migration has been committed" : "migration " + id + " does not exist");
+        }
+        if (entry.outcome() != MigrationEntry.Outcome.COMMITTED) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "migration " + entry.id() + " has not committed");
+        }
+        DatabaseVersion version = database.confirmedVersion();
+        for (RestorePoint point : database.migrations().restorePoints(version.catalog())) {
+            if (point.migrationId() == entry.id()) {
+                return new UndoneMigration(entry, point, version);
+            }
+        }
+        throw new TarnException(ErrorCode.VERSION_NOT_AVAILABLE, "migration " + entry.id() + " has no restore point")
+                .withDetail("It has changed nothing, or its restore point has expired, was purged or was too large.");
+    }
+
+    Catalog before() {
+        return point.before();
+    }
+
+    Catalog after() {
+        return point.after();
+    }
+
+    /** Returns the rows of a table before or after the migration, or null if the migration has not affected them. */
+    @Nullable
+    TableVersion rows(long tableId, boolean isAfter) {
+        for (RestorePoint.Table table : point.tables()) {
+            if (table.id() == tableId) {
+                return Objects.requireNonNullElse(
+                        version.table(isAfter ? table.afterId() : table.beforeId()), TableVersion.empty());
+            }
+        }
+        return null;
+    }
+
+    /** Returns the FROM item that reads a table before the migration, as {@code b}. */
+    String beforeItem(long tableId) {
+        return DdlGenerator.name(before().requireTable(tableId)) + " AS OF CSN " + (point.csn() - 1) + " b";
+    }
+
+    /** Returns the FROM item that reads a table after the migration, as {@code a}. */
+    String afterItem(long tableId) {
+        return DdlGenerator.name(after().requireTable(tableId)) + " AS OF CSN " + point.csn() + " a";
+    }
+
+    /** Returns the last position of a sequence that the migration has dropped, or null. */
+    @Nullable
+    SequencePosition position(SequenceDef sequence) {
+        return entry.sequences().get(sequence.id());
+    }
+
+    /** Returns the IDs of the later migrations that have affected the rows of some tables. */
+    List<Long> laterMigrations(Set<Long> tableIds) {
+        return version.catalog().restorePoints().stream()
+                .filter(later -> later.csn() > point.csn()
+                        && later.tableIds().stream().anyMatch(tableIds::contains))
+                .map(RestorePoint::migrationId)
+                .toList();
+    }
+
+    /**
+     * Compares the dump of the session's catalog with the merge of three others. It must have each statement that the
+     * migration has removed, and each that all three have. It may have a new statement only for a newer object.
+     *
+     * @param committed the catalog without the transaction's changes
+     */
+    public void verify(Catalog committed, SessionCatalog session) {
+        Map<String, Set<String>> before = dump(before(), session);
+        Set<String> earlier = statements(before);
+        Set<String> migrated = statements(dump(after(), session));
+        Set<String> current = statements(dump(committed, session));
+        Map<String, Set<String>> result = dump(session.catalog(), session);
+        Set<String> actual = statements(result);
+        before.forEach((object, statements) -> statements.forEach(sql ->
+                requireRestored(object, actual.contains(sql) || (migrated.contains(sql) && !current.contains(sql)))));
+        result.forEach((object, statements) -> statements.forEach(sql -> requireRestored(
+                object,
+                earlier.contains(sql)
+                        || !(migrated.contains(sql) || (before.containsKey(object) && !current.contains(sql))))));
+    }
+
+    private void requireRestored(String object, boolean isRestored) {
+        if (!isRestored) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "the undo of migration " + entry.id() + " does not restore the definition of " + object)
+                    .withHint("Add the missing statements to the script, or remove the call of tarn_undo_verify.");
+        }
+    }
+
+    private static Set<String> statements(Map<String, Set<String>> dump) {
+        Set<String> all = new HashSet<>();
+        dump.values().forEach(all::addAll);
+        return all;
+    }
+
+    /** Returns the statements that define each object, by its {@linkplain #label label}. */
+    static Map<String, Set<String>> dump(Catalog catalog, SessionCatalog session) {
+        return DdlScript.definitions(new DdlGenerator(catalog, session), object -> true).stream()
+                .filter(definition -> definition.kind() != Definition.Kind.ROWS)
+                .collect(Collectors.groupingBy(
+                        definition -> label(catalog, definition.subject()),
+                        Collectors.mapping(Definition::sql, Collectors.toSet())));
+    }
+
+    /** Returns the kind and name of a schema, or of the object that an address belongs to. */
+    static String label(Catalog catalog, ObjectAddress address) {
+        return address.id() == 0
+                ? "schema \"" + address.name() + "\""
+                : catalog.containerOf(address).describe();
+    }
+}
