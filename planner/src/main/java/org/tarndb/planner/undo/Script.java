@@ -14,10 +14,14 @@ final class Script {
         lines.add(statement + ";");
     }
 
-    /** Adds a statement after a comment. A line break in a name cannot end the comment. */
     void add(String comment, String statement) {
-        lines.add("\n-- " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "));
+        comment(comment);
         add(statement);
+    }
+
+    /** Adds a comment. A line break in a name cannot end it. */
+    void comment(String comment) {
+        lines.add("\n-- " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "));
     }
 
     void alter(SchemaObject object, String action) {

@@ -219,6 +219,9 @@ public final class UndoScript {
         if (missing.stream().anyMatch(definition -> definition.subject().kind().isRoutine())) {
             script.add("SET LOCAL check_function_bodies = off");
         }
+        if (Lists.anyMatch(migration.point().tableIds(), migration::isToolHistory)) {
+            script.comment("The history of Flyway or Liquibase stays as it is, so that the migration does not run again.");
+        }
         boolean isCurrent = addRefusals();
         List<TableDef> withRows = new ArrayList<>(Lists.filter(
                 List.copyOf(after.tables()),

@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -29,6 +30,9 @@ import org.tarndb.txn.ddl.MigrationEntry;
  * @param version a confirmed version that has the restore point
  */
 public record UndoneMigration(MigrationEntry entry, RestorePoint point, DatabaseVersion version) {
+    private static final Set<String> TOOL_TABLES =
+            Set.of("flyway_schema_history", "databasechangelog", "databasechangeloglock");
+
     /** Returns a migration, or the last committed one for null. Throws unless it has a restore point. */
     public static UndoneMigration find(Database database, @Nullable Long id) {
         MigrationEntry entry = id == null
@@ -67,12 +71,19 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     @Nullable
     TableVersion rows(long tableId, boolean isAfter) {
         for (RestorePoint.Table table : point.tables()) {
-            if (table.id() == tableId) {
+            if (table.id() == tableId && !isToolHistory(tableId)) {
                 return Objects.requireNonNullElse(
                         version.table(isAfter ? table.afterId() : table.beforeId()), TableVersion.empty());
             }
         }
         return null;
+    }
+
+    /** Returns whether a tool lists its migrations in a table. Without its row, the tool would run this one again. */
+    boolean isToolHistory(long tableId) {
+        return before().object(tableId) != null
+                && after().object(tableId) instanceof TableDef table
+                && TOOL_TABLES.contains(table.name().name());
     }
 
     /** Returns the FROM item that reads a table before the migration, as {@code b}. */

@@ -234,7 +234,7 @@ class TableAlterationsTest {
         assertTrue(ids.contains(65_535) && ids.contains(0));
         assertArrayEquals(new Object[] {7L}, schemas.layout().decode(first));
         RowSchemas full = schemas;
-        TarnException error = assertThrows(TarnException.class, () -> full.withColumn(schemas.columns().size(), SqlType.INTEGER, 1L));
+        TarnException error = assertThrows(TarnException.class, () -> full.withColumn(0, SqlType.INTEGER, 1L));
         assertEquals(ErrorCode.LIMIT_EXCEEDED, error.code());
         assertEquals(List.of(), full.afterRewrite(List.of(SqlType.INTEGER)).oldSchemas());
     }
