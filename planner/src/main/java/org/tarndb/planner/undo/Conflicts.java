@@ -106,11 +106,15 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         if (misfit != null) {
             String unwritten = sameKey("t", table, "a", table) + " AND "
                     + Values.same(value, Values.of("a", pair.after()), pair.after().type());
+            String versions = migration.afterItem(table.id());
+            if (rows.hasInserted) { // Only an earlier value replaces one of the migration.
+                versions += " JOIN " + migration.beforeItem(table.id()) + " ON " + sameKey("a", table, "b", rows.before);
+            }
             add(
                     table,
                     current(table),
                     rows.changed.contains(pair)
-                            ? misfit + "\n    AND " + notExists(migration.afterItem(table.id()), unwritten)
+                            ? misfit + "\n    AND " + notExists(versions, unwritten)
                             : misfit,
                     describe(table, pair.after()) + " has newer values that do not fit type "
                             + pair.before().type(),

@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -161,6 +162,7 @@ final class Drops {
             case COLUMN -> alter + " DROP COLUMN " + name;
             case CONSTRAINT -> alter + " DROP CONSTRAINT " + name;
             case DEFAULT -> alter + (container.kind() == ObjectKind.TYPE ? "" : " ALTER " + name) + " DROP DEFAULT";
+            case FUNCTION -> (((RoutineDef) container).isAggregate() ? "DROP AGGREGATE " : "DROP FUNCTION ") + ddl.address(address);
             default -> "DROP " + address.kind() + " " + ddl.address(address);
         };
     }

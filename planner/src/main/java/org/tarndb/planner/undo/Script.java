@@ -21,7 +21,8 @@ final class Script {
 
     /** Adds a comment. A line break in a name cannot end it. */
     void comment(String comment) {
-        lines.add("\n-- " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "));
+        String text = comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+        lines.add("\n-- " + text.replaceAll("\\G(?=.{101})(.{1,100}) ", "$1\n-- "));
     }
 
     void alter(SchemaObject object, String action) {

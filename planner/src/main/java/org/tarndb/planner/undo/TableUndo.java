@@ -230,6 +230,13 @@ final class TableUndo {
         RowSecurity old = RowSecurity.of(before);
         RowSecurity migrated = RowSecurity.of(after);
         alterIf(script, !added.isEmpty(), "RESET (" + String.join(", ", added) + ")");
+        for (Pair pair : rows.pairs) {
+            List<String> names = Lists.map(pair.before().tuning(), TableUndo::nameOf);
+            for (String name : Lists.map(pair.after().tuning(), TableUndo::nameOf)) {
+                alterIf(script, !names.contains(name), "ALTER " + quote(pair.before().name())
+                        + (name.startsWith("n_distinct") ? " RESET (" + name + ")" : " SET " + name + " DEFAULT"));
+            }
+        }
         alterIf(script, isAdded(TableOption.ENGINE), "SET (engine = DEFAULT)");
         alterIf(script, isAdded(TableOption.REPLICA_IDENTITY), "REPLICA IDENTITY DEFAULT");
         alterIf(script, before.isUnlogged() != after.isUnlogged(), before.isUnlogged() ? "SET UNLOGGED" : "SET LOGGED");

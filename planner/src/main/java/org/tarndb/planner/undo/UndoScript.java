@@ -140,6 +140,7 @@ public final class UndoScript {
         Stream.concat(surplus.stream(), missing.stream()).forEach(definition -> affected.add(definition.subject().id()));
         renames.statements.forEach(rename -> affected.add(rename.subject().id()));
         tables.values().stream().filter(TableUndo::usesRows).forEach(table -> affected.add(table.rows.before.id()));
+        affected.addAll(Lists.filter(List.copyOf(migration.entry().sequences().keySet()), id -> before.object(id) != null));
         affected.remove(0L);
     }
 
@@ -255,10 +256,10 @@ public final class UndoScript {
         surplus.stream()
                 .filter(definition -> definition.kind() == Kind.CREATE && definition.subject().id() == 0)
                 .forEach(definition -> script.add("DROP SCHEMA " + quote(definition.subject().name())));
-        lastStatements.forEach(sql -> script.add("Moves the sequence past the values of newer rows.", sql));
         if (isCurrent) {
             script.add("Fails unless the definitions have their earlier form.", "SELECT tarn_undo_verify(" + id + ")");
         }
+        lastStatements.forEach(sql -> script.add("Moves the sequence past the values in use. Writers wait until the commit.", sql));
         script.add("COMMIT");
         return script.toString();
     }
@@ -465,15 +466,23 @@ public final class UndoScript {
         }
     }
 
-    /** Restores the options of a sequence. One that still exists keeps its position, which writers may have used. */
+    /** Restores the options of a sequence. Its position only moves forward, because writers may have used it. */
     private void restoreSequence(SequenceDef old) {
+        SequenceOptions options = old.options();
+        SequencePosition position = migration.position(old);
+        String name = DdlGenerator.name(old);
+        boolean ascends = options.increment() > 0;
         if (after.object(old.id()) instanceof SequenceDef migrated && isKept(old.id())) {
-            SequenceOptions options = old.options();
             if (!options.equals(migrated.options())) {
                 script.alter(
                         old,
                         "AS " + options.type() + " INCREMENT BY " + options.increment() + " MINVALUE " + options.min() + " MAXVALUE "
                                 + options.max() + " START WITH " + options.start() + " CACHE " + options.cache() + (options.cycle() ? " CYCLE" : " NO CYCLE"));
+            }
+            if (position != null && position.called() && (ascends ? migrated.initialValue() <= position.value() : migrated.initialValue() >= position.value())
+                    && migrated.counterId() != old.counterId()) {
+                lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ") FROM " + name
+                        + " WHERE last_value " + (ascends ? "<= " : ">= ") + position.value());
             }
             return;
         }
@@ -481,13 +490,11 @@ public final class UndoScript {
             setPosition(old);
         }
         ObjectAddress owner = old.owner();
-        if (owner != null && after.contains(owner)) {
-            boolean ascends = old.options().increment() > 0;
-            String name = DdlGenerator.name(old);
-            SequencePosition position = migration.position(old);
+        if (owner != null && position != null && after.contains(owner)
+                && (position.called() || drops.hasNewSequence(after.requireTable(owner.id()), Objects.requireNonNull(after.nameOf(owner))))) {
             String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(owner))) + ")";
             lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM " + DdlGenerator.name(before.containerOf(owner))
-                    + " HAVING " + last + (ascends ? " >= " : " <= ") + (position == null ? old.options().start() : position.value()));
+                    + " HAVING " + last + (ascends ? " >= " : " <= ") + position.value());
         }
     }
 

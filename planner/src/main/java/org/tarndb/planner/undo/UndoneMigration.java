@@ -153,7 +153,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 .filter(definition -> definition.kind() != Definition.Kind.ROWS)
                 .collect(Collectors.groupingBy(
                         definition -> label(catalog, definition.subject()),
-                        Collectors.mapping(Definition::sql, Collectors.toSet())));
+                        // Until its commit, a migration's index on a partitioned table counts as unfinished.
+                        Collectors.mapping(definition -> definition.sql().replaceFirst(" ONLINE NOWAIT\\z", ""), Collectors.toSet())));
     }
 
     /** Returns the kind and name of a schema, or of the object that an address belongs to. */

@@ -107,7 +107,8 @@ public final class RestorePoints {
     private static boolean keepsColumns(TableDef old, TableDef table) {
         for (int i = 0; i < old.columns().size(); i++) {
             int ordinal = table.ordinalOfNumber(old.columnNumber(i));
-            if (ordinal < 0 || !table.columns().get(ordinal).type().equals(old.columns().get(i).type())) {
+            if (ordinal < 0 || !table.columns().get(ordinal).type().equals(old.columns().get(i).type())
+                    || (old.columns().get(i).isGenerated() && !table.columns().get(ordinal).isGenerated())) {
                 return false;
             }
         }
