@@ -26,6 +26,7 @@ import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.HashLookup;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
+import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.ColumnRef;
@@ -162,7 +163,9 @@ final class JoinPlanner {
         }
         JoinKind kind = request.condition.kind();
         JoinKind swapped = keepsLeftOrder(join) ? null : swapSides(kind);
-        if (!offerSingleLookup(request, false, kind)
+        if (!offerRepairLookup(request, false, kind)
+                && (swapped == null || !offerRepairLookup(request, true, swapped))
+                && !offerSingleLookup(request, false, kind)
                 && (swapped == null || !offerSingleLookup(request, true, swapped))) {
             offerAll(request, kind, swapped);
         }
@@ -174,6 +177,24 @@ final class JoinPlanner {
         best = withReducedInput(request, best, false, swapped, stage);
         RelNode union = keepsLeftOrder(join) ? null : stage.expandOr(join);
         return union == null ? best : stage.choose(best, planner.plan(union, required), required);
+    }
+
+    /** Offers a lookup join and returns true if the repair of a stage can search an earlier version by its key. */
+    private boolean offerRepairLookup(Request request, boolean swap, JoinKind kind) {
+        if (!planner.estimator().assumesFewRows() || !supportsCorrelation(kind)) {
+            return false;
+        }
+        Candidate lookup = lookup(request, swap, kind, Double.POSITIVE_INFINITY);
+        Plan inner = lookup == null ? null : lookup.plan().inputs().get(1);
+        boolean isEarlier = false;
+        for (; inner instanceof Plan.Unary step; inner = step.input()) {
+            isEarlier |= step instanceof AsOf;
+        }
+        if (isEarlier && inner instanceof KeyLookup) {
+            request.offer(lookup, swap);
+            return true;
+        }
+        return false;
     }
 
     /** Compares a plan with the hash joins in which one input first drops rows that have no match. */

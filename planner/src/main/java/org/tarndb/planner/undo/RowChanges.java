@@ -92,6 +92,7 @@ final class RowChanges {
 
     private void compare(TableVersion old, TableVersion migrated, Cancellation cancellation) {
         List<Pair> values = Lists.filter(pairs, pair -> !before.primaryKey().contains(pair.beforeOrdinal));
+        List<Pair> unchanged = new ArrayList<>(values);
         Set<Long> removed = new HashSet<>();
         Set<Long> written = new HashSet<>();
         DiffCursor<byte[]> change =
@@ -107,9 +108,9 @@ final class RowChanges {
             } else if (to != null && written.size() < SAMPLE_ROWS) {
                 written.add(hash(to, true, values));
             }
-            for (int i = 0; from != null && to != null && i < values.size(); i++) {
-                if (!isSame(values.get(i), from, to)) {
-                    changed.add(values.get(i));
+            for (int i = unchanged.size() - 1; from != null && to != null && i >= 0; i--) {
+                if (!isSame(unchanged.get(i), from, to)) {
+                    changed.add(unchanged.remove(i));
                 }
             }
         }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.codec.KeyCodec;
@@ -135,6 +136,18 @@ public final NotificationQueue notifications = new NotificationQueue();
         for (TableDef table : pipeline.tip().catalog().tables()) {
             if (!table.hasPrimaryKey()) {
                 lastRowIds.put(table.id(), new AtomicLong(highestRowId(table.id())));
+            }
+        }
+        // An undo pairs the rows of a restore point with the current ones by their IDs, so these must not be reused.
+        for (RestorePoint point : pipeline.tip().catalog().restorePoints()) {
+            for (RestorePoint.Table kept : point.tables()) {
+                AtomicLong last = lastRowIds.get(kept.id());
+                for (long id : List.of(kept.beforeId(), kept.afterId())) {
+                    TableDef version = (id == kept.afterId() ? point.after() : point.before()).table(kept.id());
+                    if (last != null && version != null && !version.hasPrimaryKey() && pipeline.tip().table(id) != null) {
+                        last.accumulateAndGet(highestRowId(id), Math::max);
+                    }
+                }
             }
         }
     }

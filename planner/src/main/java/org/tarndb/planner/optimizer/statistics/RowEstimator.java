@@ -97,13 +97,18 @@ public final class RowEstimator {
         return keys;
     }
 
+    /** See {@link PlanGuards#assumeFewRows}. */
+    public boolean assumesFewRows() {
+        return statistics.guards().assumesFewRows();
+    }
+
     public double rows(RelNode rel) {
         if (rel instanceof Project project) {
             return rows(project.getInput());
         }
         CatalogTable table = CatalogTable.of(rel);
         if (table != null) {
-            return statistics.guards().assumesFewRows() && !table.isEarlierVersion()
+            return assumesFewRows() && !table.isEarlierVersion()
                     ? PlanGuards.MIN_COUNT
                     : statistics.rows(table.table());
         }
