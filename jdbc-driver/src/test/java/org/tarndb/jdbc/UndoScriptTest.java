@@ -146,7 +146,7 @@ class UndoScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UPDATE t SET c = 0 WHERE id::int = 2001", "DELETE FROM t WHERE id::int = 2001"})
+    @ValueSource(strings = {"UPDATE t SET c = c + 1 WHERE id::int = 2001", "DELETE FROM t WHERE id::int = 2001"})
     void rejectsWriteToRowWithChangedKey(String write) throws SQLException {
         for (String type : List.of("int", "text")) {
             run(writer, "DELETE FROM t WHERE id > 3; INSERT INTO t VALUES (1, 'n') ON CONFLICT DO NOTHING");
