@@ -2,25 +2,36 @@ package org.tarndb.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.cli.support.Commands;
+import org.tarndb.storage.testkit.Sweep;
 
-/** Tests that an undo restores the output of {@code tarn dump}, and that its own undo repeats the migration. */
+/**
+ * Tests that an undo restores the output of {@code tarn dump}, and that its own undo repeats the migration. Only a sample
+ * runs, unless {@code -Dmigrations} selects the migrations with a regular expression.
+ */
 class UndoDumpTest {
     private static final Path CASES = Path.of("../jdbc-driver/src/test/resources/undo");
     private static final String DATABASE = "mem:undo-dump";
 
     static List<String> migrations() throws IOException {
-        return Files.readAllLines(CASES.resolve("migrations.sql")).stream()
+        List<String> all = Files.readAllLines(CASES.resolve("migrations.sql")).stream()
                 .filter(line -> !line.isEmpty() && !line.startsWith("--"))
+                .filter(Pattern.compile(System.getProperty("migrations", "")).asPredicate())
                 .toList();
+        int stride = System.getProperty("migrations") == null ? Sweep.nightlyStride(8) : 1;
+        return IntStream.iterate(0, i -> i < all.size(), i -> i + stride).mapToObj(all::get).toList();
     }
 
     @ParameterizedTest
@@ -47,7 +58,14 @@ class UndoDumpTest {
     private static void assertUndoGives(String expected) {
         ShellRun undo = ShellRun.ofUndo(DATABASE, "--apply");
         assertEquals(0, undo.exitCode(), undo.err() + undo.out());
-        assertEquals(expected, dump(), undo.out());
+        String actual = dump();
+        assertTrue(expected.equals(actual), () -> "lost " + linesOnlyIn(expected, actual) + ", gained " + linesOnlyIn(actual, expected) + " after\n" + undo.out());
+    }
+
+    private static List<String> linesOnlyIn(String text, String other) {
+        List<String> lines = new ArrayList<>(text.lines().toList());
+        other.lines().forEach(lines::remove);
+        return lines;
     }
 
     private static String dump() {

@@ -1,6 +1,7 @@
 package org.tarndb.cli.shell;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.output.Format;
@@ -57,7 +58,9 @@ public final class UndoCommand extends BaseCommand {
     @Override
     public Integer call() throws SQLException, IOException {
         require(!list || (!apply && id == null), "--list cannot be combined with --apply or an ID");
-        try (Output output = new Output(streams, null, Format.TABLE);
+        // The results of the script's own queries would only clutter the printed script.
+        StandardStreams results = list ? streams : new StandardStreams(streams.in(), Writer.nullWriter(), streams.err());
+        try (Output output = new Output(results, null, Format.TABLE);
                 Client client = new Client(ShellCommand.driver(database, DatabaseUrl::existing), output)) {
             if (list) {
                 client.print(HISTORY, row -> true);
@@ -65,7 +68,7 @@ public final class UndoCommand extends BaseCommand {
             }
             String script = client.strings("SELECT tarn_undo(" + (id == null ? "" : id) + ")")
                     .get(0);
-            output.echo(script.stripTrailing());
+            streams.out().append(script.stripTrailing()).append('\n').flush();
             if (!apply) {
                 return ExitCode.OK;
             }
