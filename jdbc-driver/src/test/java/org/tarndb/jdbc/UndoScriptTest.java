@@ -119,12 +119,15 @@ class UndoScriptTest {
             ALTER TABLE t RENAME c TO d; ALTER TABLE t RENAME TO u | UPDATE u SET d = 0 WHERE id = 1 \
                 | DELETE FROM u WHERE id = 2 | (1,a1,1.5,0) (3,a3,3.5,3)
             """)
-    void keepsLaterWritesOnline(String migration, String later, String concurrent, String expected) throws SQLException {
+    void keepsLaterWritesOnline(String migration, String later, String concurrent, String expected)
+            throws SQLException {
         migrate(migration);
         run(writer, later);
         undo(concurrent);
         assertEquals(expected, String.join(" ", query(FIRST_ROWS)));
-        assertEquals(List.of("1197"), query("SELECT count(*) FROM t WHERE id > 3 AND (a, b, c) = ('a' || id, id + 0.5, id)"));
+        assertEquals(
+                List.of("1197"),
+                query("SELECT count(*) FROM t WHERE id > 3 AND (a, b, c) = ('a' || id, id + 0.5, id)"));
     }
 
     @ParameterizedTest

@@ -62,7 +62,8 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         String sql = column.effectiveDefault();
         String fromDefault = sql == null || column.isIdentity() || !CheckProofs.dependsOnlyOnRow(table, sql)
                 ? value + " IS NOT NULL"
-                : Values.differs(value, "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type), type);
+                : Values.differs(
+                        value, "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type), type);
         String from = current(table);
         String condition = fromDefault;
         Object missing = table.missingValue(ordinal);
@@ -84,7 +85,8 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
     private static ColumnDef withOwnDefault(ColumnDef column) {
         return column.expression() != null
                 ? column
-                : column.withDefault(Objects.requireNonNull(column.scalarDomain()).value().expression());
+                : column.withDefault(
+                        Objects.requireNonNull(column.scalarDomain()).value().expression());
     }
 
     /** Checks that the rows for which no earlier value exists can do without one. */
@@ -105,17 +107,17 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         String misfit = Values.misfit(value, pair.after().type(), pair.before().type());
         if (misfit != null) {
             String unwritten = sameKey("t", table, "a", table) + " AND "
-                    + Values.same(value, Values.of("a", pair.after()), pair.after().type());
+                    + Values.same(
+                            value, Values.of("a", pair.after()), pair.after().type());
             String versions = migration.afterItem(table.id());
             if (rows.hasInserted) { // Only an earlier value replaces one of the migration.
-                versions += " JOIN " + migration.beforeItem(table.id()) + " ON " + sameKey("a", table, "b", rows.before);
+                versions +=
+                        " JOIN " + migration.beforeItem(table.id()) + " ON " + sameKey("a", table, "b", rows.before);
             }
             add(
                     table,
                     current(table),
-                    rows.changed.contains(pair)
-                            ? misfit + "\n    AND " + notExists(versions, unwritten)
-                            : misfit,
+                    rows.changed.contains(pair) ? misfit + "\n    AND " + notExists(versions, unwritten) : misfit,
                     describe(table, pair.after()) + " has newer values that do not fit type "
                             + pair.before().type(),
                     "Correct these rows, or delete the next statement and edit the USING clause below.");
@@ -130,7 +132,9 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
             List<String> same = new ArrayList<>(List.of(sameKey("a", table, "b", rows.before)));
             for (Pair pair : Lists.filter(rows.pairs, rows.changed::contains)) {
                 same.add(Values.same(
-                        Values.of("a", pair.after()) + "::text", Values.of("b", pair.before()) + "::text", SqlType.TEXT));
+                        Values.of("a", pair.after()) + "::text",
+                        Values.of("b", pair.before()) + "::text",
+                        SqlType.TEXT));
             }
             condition += "\n    AND " + notExists(migration.beforeItem(table.id()), String.join(" AND ", same));
         }
@@ -166,8 +170,10 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                         + "    SELECT " + (key.isEmpty() ? row + " AS key1" : String.join(", ", key)) + " FROM "
                         + (from == null ? migration.afterItem(table.id()) : from)
                         + "\n    WHERE " + condition + ")\nSELECT *, tarn_conflict("
-                        + quoteLiteral("cannot undo migration " + migration.entry().id() + ": " + problem)
-                        + ",\n    ARRAY(SELECT " + (key.isEmpty() ? "key1" : "ROW(found.*)::text") + " FROM found LIMIT "
+                        + quoteLiteral(
+                                "cannot undo migration " + migration.entry().id() + ": " + problem)
+                        + ",\n    ARRAY(SELECT " + (key.isEmpty() ? "key1" : "ROW(found.*)::text")
+                        + " FROM found LIMIT "
                         + LISTED_ROWS + ")) FROM found");
     }
 }

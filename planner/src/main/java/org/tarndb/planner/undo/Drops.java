@@ -162,7 +162,8 @@ final class Drops {
             case COLUMN -> alter + " DROP COLUMN " + name;
             case CONSTRAINT -> alter + " DROP CONSTRAINT " + name;
             case DEFAULT -> alter + (container.kind() == ObjectKind.TYPE ? "" : " ALTER " + name) + " DROP DEFAULT";
-            case FUNCTION -> (((RoutineDef) container).isAggregate() ? "DROP AGGREGATE " : "DROP FUNCTION ") + ddl.address(address);
+            case FUNCTION ->
+                (((RoutineDef) container).isAggregate() ? "DROP AGGREGATE " : "DROP FUNCTION ") + ddl.address(address);
             default -> "DROP " + address.kind() + " " + ddl.address(address);
         };
     }

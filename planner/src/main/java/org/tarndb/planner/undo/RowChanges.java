@@ -114,10 +114,8 @@ final class RowChanges {
                 }
             }
         }
-        hasMovedRows = hasInserted
-                && before.hasPrimaryKey()
-                && !values.isEmpty()
-                && !Collections.disjoint(removed, written);
+        hasMovedRows =
+                hasInserted && before.hasPrimaryKey() && !values.isEmpty() && !Collections.disjoint(removed, written);
     }
 
     private static byte @Nullable [] attach(TableDef table, TableVersion data, byte @Nullable [] row) {

@@ -70,16 +70,23 @@ final class TableUndo {
             drops.add(ObjectAddress.index(after.primaryKeyIndex()));
         }
         // Values may pass from one row to another.
-        Predicate<Integer> isChanged = ordinal -> rows.changed.stream().anyMatch(pair -> pair.afterOrdinal() == ordinal);
+        Predicate<Integer> isChanged =
+                ordinal -> rows.changed.stream().anyMatch(pair -> pair.afterOrdinal() == ordinal);
         for (IndexDef index : after.indexes()) {
-            if (index.unique() && after.parentPart(index.id()) == null && index.shape().ordinals().stream().anyMatch(isChanged)) {
+            if (index.unique()
+                    && after.parentPart(index.id()) == null
+                    && index.shape().ordinals().stream().anyMatch(isChanged)) {
                 drops.add(ObjectAddress.index(index));
             }
         }
         // No referential action may reach a newer row. Adding the key again finds the rows that have lost their parent.
-        for (ForeignKeyReference reference : rows.hasDeleted || rows.hasInserted ? references : List.<ForeignKeyReference>of()) {
+        for (ForeignKeyReference reference :
+                rows.hasDeleted || rows.hasInserted ? references : List.<ForeignKeyReference>of()) {
             if (reference.table().parentPart(reference.key().id()) == null) {
-                drops.add(ObjectAddress.of(ObjectKind.CONSTRAINT, reference.table().id(), reference.key().id()));
+                drops.add(ObjectAddress.of(
+                        ObjectKind.CONSTRAINT,
+                        reference.table().id(),
+                        reference.key().id()));
             }
         }
     }
@@ -128,7 +135,8 @@ final class TableUndo {
             if (pair.after().isGenerated() || (pair.after().isIdentity() && !keepsIdentity(pair))) {
                 script.alter(
                         after,
-                        "ALTER " + quote(pair.after().name()) + (pair.after().isGenerated() ? " DROP EXPRESSION" : " DROP IDENTITY"));
+                        "ALTER " + quote(pair.after().name())
+                                + (pair.after().isGenerated() ? " DROP EXPRESSION" : " DROP IDENTITY"));
             }
         }
     }
@@ -145,14 +153,17 @@ final class TableUndo {
      * @param tree this table and the partitions to which its columns extend
      * @param restore adds the statements for a part, with the objects that it needs, unless it exists
      */
-    void restore(List<TableUndo> tree, Script script, RowMerge merge, DdlGenerator ddl, Consumer<ObjectAddress> restore) {
-        List<RowChanges> leaves = Lists.filter(Lists.map(tree, table -> table.rows), leaf -> !leaf.before.isPartitioned());
+    void restore(
+            List<TableUndo> tree, Script script, RowMerge merge, DdlGenerator ddl, Consumer<ObjectAddress> restore) {
+        List<RowChanges> leaves =
+                Lists.filter(Lists.map(tree, table -> table.rows), leaf -> !leaf.before.isPartitioned());
         Predicate<Pair> isChanged = pair -> leaves.stream()
                 .flatMap(leaf -> leaf.changed.stream())
                 .anyMatch(other -> other.before().name().equals(pair.before().name()));
         List<Pair> converted = Lists.filter(rows.pairs, this::isConverted);
         Predicate<Pair> asText = pair -> isChanged.test(pair) && merge.mergesAsText(pair);
-        rows.dropped.forEach(column -> addColumn(script, ddl, column.withGeneration(ColumnDef.Generation.NONE).withDefault(null)));
+        rows.dropped.forEach(column -> addColumn(
+                script, ddl, column.withGeneration(ColumnDef.Generation.NONE).withDefault(null)));
         convert(
                 script,
                 Lists.filter(converted, isChanged),
@@ -160,15 +171,21 @@ final class TableUndo {
         leaves.forEach(leaf -> merge.updateChanged(leaf, asText));
         List<ColumnDef> withDefault = Lists.filter(rows.dropped, TableUndo::hasDefault);
         for (RowChanges leaf : withDefault.isEmpty() ? List.<RowChanges>of() : leaves) {
-            withDefault.forEach(column -> restore.accept(ObjectAddress.column(leaf.before, column.name()).as(ObjectKind.DEFAULT)));
+            withDefault.forEach(column -> restore.accept(
+                    ObjectAddress.column(leaf.before, column.name()).as(ObjectKind.DEFAULT)));
             merge.fillNewRows(leaf, withDefault);
         }
         convert(script, Lists.filter(converted, asText.or(isChanged.negate())), pair -> {
             SqlType type = pair.before().type();
             String declared = DdlGenerator.declaredType(pair.before());
             boolean isDirect = !merge.mergesAsText(pair)
-                    || (!asText.test(pair) && !Values.isUserDefined(type) && RowConversion.preservesValues(pair.after().type(), type));
-            return isDirect ? declared : declared + " USING " + (asText.test(pair) ? quote(pair.before().name()) : text(pair)) + Values.cast(type);
+                    || (!asText.test(pair)
+                            && !Values.isUserDefined(type)
+                            && RowConversion.preservesValues(pair.after().type(), type));
+            return isDirect
+                    ? declared
+                    : declared + " USING "
+                            + (asText.test(pair) ? quote(pair.before().name()) : text(pair)) + Values.cast(type);
         });
         for (int i = 0; i < before.columns().size(); i++) {
             if (before.columns().get(i).isGenerated() && !keeps(ObjectAddress.column(before, i))) {
@@ -179,7 +196,8 @@ final class TableUndo {
         // A key or an identity would otherwise choose the names of these constraints.
         Lists.filter(before.checks(), CheckDef::isEnforcedByColumn)
                 .forEach(check -> restore.accept(ObjectAddress.of(ObjectKind.CONSTRAINT, before.id(), check.id())));
-        if (before.hasPrimaryKey() && !(after.hasPrimaryKey() && !drops.contains(ObjectAddress.index(after.primaryKeyIndex())))) {
+        if (before.hasPrimaryKey()
+                && !(after.hasPrimaryKey() && !drops.contains(ObjectAddress.index(after.primaryKeyIndex())))) {
             script.add(DdlGenerator.addConstraint(before, before.primaryKeyName()) + ddl.primaryKey(before));
         }
         restoreIdentities(script, ddl);
@@ -190,7 +208,8 @@ final class TableUndo {
     }
 
     private static String text(Pair pair) {
-        return Values.text(quote(pair.before().name()), pair.after().type(), pair.before().type());
+        return Values.text(
+                quote(pair.before().name()), pair.after().type(), pair.before().type());
     }
 
     private void addColumn(Script script, DdlGenerator ddl, ColumnDef column) {
@@ -204,7 +223,11 @@ final class TableUndo {
         if (!columns.isEmpty()) {
             script.alter(
                     before,
-                    String.join(",\n    ", Lists.map(columns, pair -> "ALTER " + quote(pair.before().name()) + " TYPE " + type.apply(pair))));
+                    String.join(
+                            ",\n    ",
+                            Lists.map(
+                                    columns,
+                                    pair -> "ALTER " + quote(pair.before().name()) + " TYPE " + type.apply(pair))));
         }
     }
 
@@ -218,7 +241,11 @@ final class TableUndo {
             if (kept == null) {
                 script.alter(before, alter + " ADD " + ddl.identity(before, column));
             } else if (kept.after().generation() != column.generation()) {
-                script.alter(before, alter + " SET " + Objects.requireNonNull(ddl.valueSource(before, column)).replace(" AS IDENTITY", ""));
+                script.alter(
+                        before,
+                        alter + " SET "
+                                + Objects.requireNonNull(ddl.valueSource(before, column))
+                                        .replace(" AS IDENTITY", ""));
             }
         }
     }
@@ -226,15 +253,21 @@ final class TableUndo {
     /** Removes the options that the migration has set. The dump has the statements for the earlier ones. */
     void resetOptions(Script script) {
         List<String> earlier = Lists.map(before.parameters(), TableUndo::nameOf);
-        List<String> added = Lists.filter(Lists.map(after.parameters(), TableUndo::nameOf), name -> !earlier.contains(name));
+        List<String> added =
+                Lists.filter(Lists.map(after.parameters(), TableUndo::nameOf), name -> !earlier.contains(name));
         RowSecurity old = RowSecurity.of(before);
         RowSecurity migrated = RowSecurity.of(after);
         alterIf(script, !added.isEmpty(), "RESET (" + String.join(", ", added) + ")");
         for (Pair pair : rows.pairs) {
             List<String> names = Lists.map(pair.before().tuning(), TableUndo::nameOf);
             for (String name : Lists.map(pair.after().tuning(), TableUndo::nameOf)) {
-                alterIf(script, !names.contains(name), "ALTER " + quote(pair.before().name())
-                        + (name.startsWith("n_distinct") ? " RESET (" + name + ")" : " SET " + name + " DEFAULT"));
+                alterIf(
+                        script,
+                        !names.contains(name),
+                        "ALTER " + quote(pair.before().name())
+                                + (name.startsWith("n_distinct")
+                                        ? " RESET (" + name + ")"
+                                        : " SET " + name + " DEFAULT"));
             }
         }
         alterIf(script, isAdded(TableOption.ENGINE), "SET (engine = DEFAULT)");

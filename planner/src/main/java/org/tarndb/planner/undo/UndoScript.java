@@ -83,8 +83,13 @@ public final class UndoScript {
         this.laterDdl = new DdlGenerator(after, session);
         this.renames = new Renames(before, after, session);
         this.drops = new Drops(after, address -> !before.contains(address));
-        this.merge = new RowMerge(migration, script, column -> column.typeAddresses().stream()
-                .anyMatch(type -> !isKept(type.id()) && !(before.object(type.id()) instanceof DomainDef && !Values.isUserDefined(column.type()))));
+        this.merge = new RowMerge(
+                migration,
+                script,
+                column -> column.typeAddresses().stream()
+                        .anyMatch(type -> !isKept(type.id())
+                                && !(before.object(type.id()) instanceof DomainDef
+                                        && !Values.isUserDefined(column.type()))));
     }
 
     /**
@@ -93,7 +98,8 @@ public final class UndoScript {
      * @param user the user, with the current catalog
      * @throws TarnException INSUFFICIENT_PRIVILEGE unless the user may alter the objects and read all their rows
      */
-    public static String of(UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
+    public static String of(
+            UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
         UndoScript undo = new UndoScript(migration, user, session);
         migration.point().tableIds().forEach(undo::requireReader); // Before any row is read
         undo.plan(cancellation);
@@ -108,7 +114,8 @@ public final class UndoScript {
 
     private void plan(Cancellation cancellation) {
         DdlGenerator renamedDdl = new DdlGenerator(renames.catalog(), session);
-        Predicate<SchemaObject> isInBoth = object -> before.object(object.id()) != null && after.object(object.id()) != null;
+        Predicate<SchemaObject> isInBoth =
+                object -> before.object(object.id()) != null && after.object(object.id()) != null;
         List<Definition> earlier = DdlScript.definitions(earlierDdl, isInBoth);
         List<Definition> later = Lists.filter(
                 DdlScript.definitions(renamedDdl, isInBoth), definition -> after.contains(definition.subject()));
@@ -116,7 +123,9 @@ public final class UndoScript {
         later.forEach(definition -> dumped.add(definition.subject()));
         surplus.addAll(Lists.filter(later, definition -> !earlierKeys.contains(keyOf(definition))));
         for (Definition definition : surplus) { // Tables come first, because they take their sequences with them.
-            if (definition.subject().kind() == ObjectKind.TABLE && !before.contains(definition.subject()) && !isPartitionOfNewTable(definition.subject())) {
+            if (definition.subject().kind() == ObjectKind.TABLE
+                    && !before.contains(definition.subject())
+                    && !isPartitionOfNewTable(definition.subject())) {
                 drops.add(definition.subject());
             }
         }
@@ -134,13 +143,17 @@ public final class UndoScript {
                 .filter(this::needsDrop)
                 .forEach(definition -> drops.add(definition.subject()));
         Set<String> kept = new HashSet<>();
-        later.stream().filter(definition -> !drops.contains(definition.subject())).forEach(definition -> kept.add(keyOf(definition)));
+        later.stream()
+                .filter(definition -> !drops.contains(definition.subject()))
+                .forEach(definition -> kept.add(keyOf(definition)));
         earlier.stream().filter(definition -> !kept.contains(keyOf(definition))).forEach(missing::add);
         affected.addAll(drops.objectIds());
-        Stream.concat(surplus.stream(), missing.stream()).forEach(definition -> affected.add(definition.subject().id()));
+        Stream.concat(surplus.stream(), missing.stream())
+                .forEach(definition -> affected.add(definition.subject().id()));
         renames.statements.forEach(rename -> affected.add(rename.subject().id()));
         tables.values().stream().filter(TableUndo::usesRows).forEach(table -> affected.add(table.rows.before.id()));
-        affected.addAll(Lists.filter(List.copyOf(migration.entry().sequences().keySet()), id -> before.object(id) != null));
+        affected.addAll(
+                Lists.filter(List.copyOf(migration.entry().sequences().keySet()), id -> before.object(id) != null));
         affected.remove(0L);
     }
 
@@ -178,7 +191,10 @@ public final class UndoScript {
     /** Returns whether a table stays attached to its parent, whose column changes then extend to it. */
     private boolean followsParent(long tableId) {
         return after.parentOf(after.object(tableId)) != null
-                && Lists.noneMatch(surplus, definition -> definition.kind() == Kind.ATTACH && definition.subject().id() == tableId);
+                && Lists.noneMatch(
+                        surplus,
+                        definition -> definition.kind() == Kind.ATTACH
+                                && definition.subject().id() == tableId);
     }
 
     private void requireReader(long tableId) {
@@ -186,7 +202,9 @@ public final class UndoScript {
         if (catalog.object(tableId) instanceof TableDef table
                 && !(catalog.table(tableId) == user.catalog().table(tableId)
                         ? user.canReadAll(table)
-                        : user.isAdministrator() || (user.inherits(catalog.ownerOf(table)) && !RowSecurity.of(table).enabled()))) {
+                        : user.isAdministrator()
+                                || (user.inherits(catalog.ownerOf(table))
+                                        && !RowSecurity.of(table).enabled()))) {
             throw Authorizer.denied(table);
         }
     }
@@ -205,7 +223,8 @@ public final class UndoScript {
         }
         for (Definition definition : Lists.concat(surplus, List.copyOf(missing))) {
             ObjectAddress schema = definition.subject();
-            Catalog catalog = user.catalog().contains(schema) ? user.catalog() : after.contains(schema) ? after : before;
+            Catalog catalog =
+                    user.catalog().contains(schema) ? user.catalog() : after.contains(schema) ? after : before;
             if (schema.id() == 0 && !user.inherits(catalog.access().acl(schema).owner())) {
                 throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of schema " + schema.name());
             }
@@ -214,21 +233,25 @@ public final class UndoScript {
 
     private String write() {
         long id = migration.entry().id();
-        script.add("Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.", "BEGIN");
+        script.add(
+                "Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.", "BEGIN");
         script.add("SET LOCAL online_ddl = prefer");
         script.add("SET LOCAL online_dml = on");
         if (missing.stream().anyMatch(definition -> definition.subject().kind().isRoutine())) {
             script.add("SET LOCAL check_function_bodies = off");
         }
         if (Lists.anyMatch(migration.point().tableIds(), migration::isToolHistory)) {
-            script.comment("The history of Flyway or Liquibase stays as it is, so that the migration does not run again.");
+            script.comment(
+                    "The history of Flyway or Liquibase stays as it is, so that the migration does not run again.");
         }
         boolean isCurrent = addRefusals();
         List<TableDef> withRows = new ArrayList<>(Lists.filter(
                 List.copyOf(after.tables()),
                 table -> tables.containsKey(table.id())
                         ? tables.get(table.id()).usesRows()
-                        : table.kind() == ObjectKind.TABLE && !table.isPartitioned() && drops.contains(ObjectAddress.of(table))));
+                        : table.kind() == ObjectKind.TABLE
+                                && !table.isPartitioned()
+                                && drops.contains(ObjectAddress.of(table))));
         withRows.forEach(table -> script.add(
                 "Triggers do not fire for this transaction's writes. They keep firing for all others.",
                 "ALTER TABLE " + DdlGenerator.name(table) + " DISABLE TRIGGER USER"));
@@ -249,17 +272,23 @@ public final class UndoScript {
         detach();
         addDrops(isForeignKey.negate().and(address -> !isType(address)));
         List<String> lateDrops = renameTypes();
-        addMissing(definition -> definition.kind() == Kind.CREATE && definition.subject().id() == 0);
-        renames.statements.stream().filter(rename -> !drops.contains(rename.subject())).forEach(rename -> script.add(rename.sql()));
+        addMissing(definition ->
+                definition.kind() == Kind.CREATE && definition.subject().id() == 0);
+        renames.statements.stream()
+                .filter(rename -> !drops.contains(rename.subject()))
+                .forEach(rename -> script.add(rename.sql()));
         restoreObjects(withRows);
         lateDrops.forEach(script::add);
         surplus.stream()
-                .filter(definition -> definition.kind() == Kind.CREATE && definition.subject().id() == 0)
-                .forEach(definition -> script.add("DROP SCHEMA " + quote(definition.subject().name())));
+                .filter(definition ->
+                        definition.kind() == Kind.CREATE && definition.subject().id() == 0)
+                .forEach(definition ->
+                        script.add("DROP SCHEMA " + quote(definition.subject().name())));
         if (isCurrent) {
             script.add("Fails unless the definitions have their earlier form.", "SELECT tarn_undo_verify(" + id + ")");
         }
-        lastStatements.forEach(sql -> script.add("Moves the sequence past the values in use. Writers wait until the commit.", sql));
+        lastStatements.forEach(
+                sql -> script.add("Moves the sequence past the values in use. Writers wait until the commit.", sql));
         script.add("COMMIT");
         return script.toString();
     }
@@ -273,14 +302,20 @@ public final class UndoScript {
         for (long id : affected) {
             for (Catalog catalog : List.of(before, after)) {
                 Stream.ofNullable(catalog.object(id))
-                        .filter(object -> !Objects.equals(migrated.get(object.describe()), current.get(object.describe()))
-                                || (object instanceof TableDef && after.object(id) != null && user.catalog().object(id) == null))
+                        .filter(object ->
+                                !Objects.equals(migrated.get(object.describe()), current.get(object.describe()))
+                                        || (object instanceof TableDef
+                                                && after.object(id) != null
+                                                && user.catalog().object(id) == null))
                         .forEach(object -> changed.add(object.describe()));
             }
             TableDef table = user.catalog().table(id);
             if (table != null && tables.containsKey(id) && tables.get(id).rows.needsWrites()) {
                 user.catalog().referencesToRowsOf(table).stream() // A newer key could cascade.
-                        .filter(reference -> !after.contains(ObjectAddress.of(ObjectKind.CONSTRAINT, reference.table().id(), reference.key().id())))
+                        .filter(reference -> !after.contains(ObjectAddress.of(
+                                ObjectKind.CONSTRAINT,
+                                reference.table().id(),
+                                reference.key().id())))
                         .forEach(reference -> changed.add(reference.table().describe()));
             }
         }
@@ -290,9 +325,10 @@ public final class UndoScript {
             refuse(
                     "Undo the later migration first, or adapt this script to it and delete the next statement.",
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    prefix + (changed.isEmpty()
-                            ? "the later migration " + later.get(0) + " has changed the same tables"
-                            : "a later migration has changed " + String.join(", ", changed)));
+                    prefix
+                            + (changed.isEmpty()
+                                    ? "the later migration " + later.get(0) + " has changed the same tables"
+                                    : "a later migration has changed " + String.join(", ", changed)));
         }
         boolean hasLargeObjects = migration.point().tableIds().stream()
                 .flatMap(id -> Stream.ofNullable(after.object(id)))
@@ -301,7 +337,10 @@ public final class UndoScript {
             refuse(
                     "Add the statements that reverse those changes, if any are needed, and delete the next statement.",
                     ErrorCode.FEATURE_NOT_SUPPORTED,
-                    prefix + "it has changed " + (hasLargeObjects ? "large objects" : "a role, a publication, default privileges or a setting of the database"));
+                    prefix + "it has changed "
+                            + (hasLargeObjects
+                                    ? "large objects"
+                                    : "a role, a publication, default privileges or a setting of the database"));
         }
         return changed.isEmpty();
     }
@@ -309,7 +348,8 @@ public final class UndoScript {
     private void refuse(String remedy, ErrorCode code, String message) {
         script.add(
                 remedy,
-                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + code.sqlState() + "',\n    MESSAGE = " + quoteLiteral(message) + "; END"));
+                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + code.sqlState() + "',\n    MESSAGE = "
+                        + quoteLiteral(message) + "; END"));
     }
 
     /** Detaches the partitions and sequences that must not go with their new parents. */
@@ -317,16 +357,24 @@ public final class UndoScript {
         for (Definition definition : surplus) {
             SchemaObject object = after.object(definition.subject().id());
             if (object != null && definition.kind() == Kind.ATTACH && before.object(object.id()) != null) {
-                script.alter(Objects.requireNonNull(after.parentOf(object)), "DETACH PARTITION " + DdlGenerator.name(object));
+                script.alter(
+                        Objects.requireNonNull(after.parentOf(object)),
+                        "DETACH PARTITION " + DdlGenerator.name(object));
             }
         }
         for (SequenceDef sequence : after.objects(SequenceDef.class)) {
             ObjectAddress owner = sequence.owner();
-            if (owner != null && before.object(sequence.id()) instanceof SequenceDef old && !sequence.isIdentityIn(after)
+            if (owner != null
+                    && before.object(sequence.id()) instanceof SequenceDef old
+                    && !sequence.isIdentityIn(after)
                     && (drops.contains(owner) || !owner.equals(old.owner()))) {
                 script.alter(sequence, "OWNED BY NONE");
                 if (old.owner() != null) {
-                    missing.add(new Definition(ObjectAddress.of(old), Kind.OTHER, "ALTER SEQUENCE " + DdlGenerator.name(old) + " OWNED BY " + earlierDdl.address(old.owner())));
+                    missing.add(new Definition(
+                            ObjectAddress.of(old),
+                            Kind.OTHER,
+                            "ALTER SEQUENCE " + DdlGenerator.name(old) + " OWNED BY "
+                                    + earlierDdl.address(old.owner())));
                 }
             }
         }
@@ -339,7 +387,8 @@ public final class UndoScript {
 
     /** Returns whether an object can be dropped only when the columns have their earlier types. */
     private static boolean isType(ObjectAddress address) {
-        return Set.of(ObjectKind.TYPE, ObjectKind.COLLATION, ObjectKind.EXTENSION).contains(address.kind());
+        return Set.of(ObjectKind.TYPE, ObjectKind.COLLATION, ObjectKind.EXTENSION)
+                .contains(address.kind());
     }
 
     private void addDrops(Predicate<ObjectAddress> selected) {
@@ -358,7 +407,8 @@ public final class UndoScript {
         List<String> statements = new ArrayList<>();
         for (ObjectAddress address : Lists.filter(drops.ordered, type -> isType(type) && dumped.contains(type))) {
             SchemaObject type = after.containerOf(address);
-            if (address.kind() != ObjectKind.EXTENSION && (before.isNameInUse(type.name()) || before.contains(address))) {
+            if (address.kind() != ObjectKind.EXTENSION
+                    && (before.isNameInUse(type.name()) || before.contains(address))) {
                 String name = "tarn_undo_" + type.id();
                 script.alter(type, "RENAME TO " + quote(name));
                 statements.add("DROP " + type.kind() + " " + DdlGenerator.sibling(type, name));
@@ -370,7 +420,9 @@ public final class UndoScript {
     }
 
     private void restoreObjects(List<TableDef> withRows) {
-        List<Definition> access = Lists.filter(Lists.concat(surplus, List.copyOf(missing)), definition -> definition.kind() == Kind.ACCESS || definition.kind() == Kind.CREATE);
+        List<Definition> access = Lists.filter(
+                Lists.concat(surplus, List.copyOf(missing)),
+                definition -> definition.kind() == Kind.ACCESS || definition.kind() == Kind.CREATE);
         for (Definition definition : DdlScript.definitions(earlierDdl, object -> after.object(object.id()) != null)) {
             TableUndo table = tables.get(definition.subject().id());
             if (definition.kind() != Kind.CREATE) {
@@ -387,23 +439,29 @@ public final class UndoScript {
         for (TableDef table : withRows) {
             TableDef current = Objects.requireNonNullElse(user.catalog().table(table.id()), table);
             for (TriggerDef trigger : isKept(table.id()) ? current.triggers() : List.<TriggerDef>of()) {
-                if (trigger.mode() != TriggerDef.Mode.DISABLED && !drops.contains(ObjectAddress.of(ObjectKind.TRIGGER, table.id(), trigger.id()))) {
+                if (trigger.mode() != TriggerDef.Mode.DISABLED
+                        && !drops.contains(ObjectAddress.of(ObjectKind.TRIGGER, table.id(), trigger.id()))) {
                     script.alter(
                             before.requireTable(table.id()),
-                            "ENABLE " + (trigger.mode() == TriggerDef.Mode.ORIGIN ? "" : trigger.mode() + " ") + "TRIGGER " + quote(trigger.name()));
+                            "ENABLE " + (trigger.mode() == TriggerDef.Mode.ORIGIN ? "" : trigger.mode() + " ")
+                                    + "TRIGGER " + quote(trigger.name()));
                 }
             }
         }
         for (Definition definition : surplus) {
-            if (definition.kind() == Kind.COMMENT && !drops.contains(definition.subject()) && (definition.subject().id() != 0 || before.contains(definition.subject()))) {
+            if (definition.kind() == Kind.COMMENT
+                    && !drops.contains(definition.subject())
+                    && (definition.subject().id() != 0 || before.contains(definition.subject()))) {
                 boolean isInitial = definition.subject().equals(ObjectAddress.schema(Catalog.DEFAULT_SCHEMA));
-                script.add(new DdlGenerator(renames.catalog(), session).comment(definition.subject(), isInitial ? Catalog.DEFAULT_SCHEMA_COMMENT : null));
+                script.add(new DdlGenerator(renames.catalog(), session)
+                        .comment(definition.subject(), isInitial ? Catalog.DEFAULT_SCHEMA_COMMENT : null));
             }
         }
         addMissing(definition -> definition.kind() != Kind.ACCESS);
         restoreAccess(access);
         for (TableDef view : before.tables()) {
-            if (view.kind() == ObjectKind.MATERIALIZED_VIEW && view.isPopulated()
+            if (view.kind() == ObjectKind.MATERIALIZED_VIEW
+                    && view.isPopulated()
                     && (!isKept(view.id()) || migration.rows(view.id(), false) != null)) {
                 script.add("REFRESH MATERIALIZED VIEW " + DdlGenerator.name(view));
             }
@@ -415,7 +473,8 @@ public final class UndoScript {
         if (!restored.add(id)) {
             return;
         }
-        missing.removeIf(definition -> definition.subject().id() == id && (definition.kind() == Kind.CREATE || definition.kind() == Kind.ROWS));
+        missing.removeIf(definition -> definition.subject().id() == id
+                && (definition.kind() == Kind.CREATE || definition.kind() == Kind.ROWS));
         table.resetOptions(script);
         if (!followsParent(id)) {
             List<TableUndo> tree = new ArrayList<>(List.of(table));
@@ -431,8 +490,11 @@ public final class UndoScript {
     /** Adds the statements for a part ahead of their place in the dump, after the sequences that it uses. */
     private void restorePart(ObjectAddress part) {
         for (Dependency edge : before.dependenciesOf(before.containerOf(part))) {
-            if (edge.dependent().equals(part) && !edge.referenced().kind().isPart() && !tables.containsKey(edge.referenced().id())) {
-                addMissing(definition -> definition.kind() == Kind.CREATE && definition.subject().equals(edge.referenced()));
+            if (edge.dependent().equals(part)
+                    && !edge.referenced().kind().isPart()
+                    && !tables.containsKey(edge.referenced().id())) {
+                addMissing(definition ->
+                        definition.kind() == Kind.CREATE && definition.subject().equals(edge.referenced()));
             }
         }
         addMissing(definition -> definition.subject().equals(part) && definition.kind() == Kind.OTHER);
@@ -450,7 +512,10 @@ public final class UndoScript {
                 if (subject.kind().isRoutine()) {
                     script.add(definition.sql().replaceFirst("CREATE ", "CREATE OR REPLACE "));
                 }
-            } else if (definition.kind() == Kind.COMMENT || !exists || !followsParent(subject.id()) || before.inheritedFrom(subject) == null) {
+            } else if (definition.kind() == Kind.COMMENT
+                    || !exists
+                    || !followsParent(subject.id())
+                    || before.inheritedFrom(subject) == null) {
                 script.add(definition.sql());
                 if (definition.kind() == Kind.CREATE && object instanceof SequenceDef sequence) {
                     setPosition(sequence);
@@ -462,7 +527,8 @@ public final class UndoScript {
     private void setPosition(SequenceDef sequence) {
         SequencePosition position = migration.position(sequence);
         if (position != null) {
-            script.add("SELECT setval(" + quoteLiteral(DdlGenerator.name(sequence)) + ", " + position.value() + ", " + position.called() + ")");
+            script.add("SELECT setval(" + quoteLiteral(DdlGenerator.name(sequence)) + ", " + position.value() + ", "
+                    + position.called() + ")");
         }
     }
 
@@ -476,10 +542,15 @@ public final class UndoScript {
             if (!options.equals(migrated.options())) {
                 script.alter(
                         old,
-                        "AS " + options.type() + " INCREMENT BY " + options.increment() + " MINVALUE " + options.min() + " MAXVALUE "
-                                + options.max() + " START WITH " + options.start() + " CACHE " + options.cache() + (options.cycle() ? " CYCLE" : " NO CYCLE"));
+                        "AS " + options.type() + " INCREMENT BY " + options.increment() + " MINVALUE " + options.min()
+                                + " MAXVALUE " + options.max() + " START WITH " + options.start() + " CACHE "
+                                + options.cache() + (options.cycle() ? " CYCLE" : " NO CYCLE"));
             }
-            if (position != null && position.called() && (ascends ? migrated.initialValue() <= position.value() : migrated.initialValue() >= position.value())
+            if (position != null
+                    && position.called()
+                    && (ascends
+                            ? migrated.initialValue() <= position.value()
+                            : migrated.initialValue() >= position.value())
                     && migrated.counterId() != old.counterId()) {
                 lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ") FROM " + name
                         + " WHERE last_value " + (ascends ? "<= " : ">= ") + position.value());
@@ -490,29 +561,40 @@ public final class UndoScript {
             setPosition(old);
         }
         ObjectAddress owner = old.owner();
-        if (owner != null && position != null && after.contains(owner)
-                && (position.called() || drops.hasNewSequence(after.requireTable(owner.id()), Objects.requireNonNull(after.nameOf(owner))))) {
+        if (owner != null
+                && position != null
+                && after.contains(owner)
+                && (position.called()
+                        || drops.hasNewSequence(
+                                after.requireTable(owner.id()), Objects.requireNonNull(after.nameOf(owner))))) {
             String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(owner))) + ")";
-            lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM " + DdlGenerator.name(before.containerOf(owner))
-                    + " HAVING " + last + (ascends ? " >= " : " <= ") + position.value());
+            lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM "
+                    + DdlGenerator.name(before.containerOf(owner)) + " HAVING " + last + (ascends ? " >= " : " <= ")
+                    + position.value());
         }
     }
 
     /** Restores the owner and the privileges of the objects that are new, or in which they differ. */
     private void restoreAccess(List<Definition> differences) {
-        List<Acl> defaults = Lists.map(user.catalog().access().defaultPrivileges(), scope -> user.catalog().access().acl(scope.address()));
+        List<Acl> defaults = Lists.map(
+                user.catalog().access().defaultPrivileges(),
+                scope -> user.catalog().access().acl(scope.address()));
         Set<ObjectAddress> done = new HashSet<>();
         for (Definition definition : differences) {
             ObjectAddress address = definition.subject();
             boolean exists = address.id() == 0 ? after.contains(address) : isKept(address.id());
             if (before.contains(address) && (!exists || definition.kind() == Kind.ACCESS) && done.add(address)) {
-                List<Acl> current = new ArrayList<>(exists ? List.of(after.access().acl(address)) : defaults);
+                List<Acl> current =
+                        new ArrayList<>(exists ? List.of(after.access().acl(address)) : defaults);
                 if (exists) {
-                    after.access().columnsWithAcl(address.id()).forEach(column -> current.add(after.access().acl(column)));
+                    after.access()
+                            .columnsWithAcl(address.id())
+                            .forEach(column -> current.add(after.access().acl(column)));
                 } else if (!defaults.isEmpty()) {
                     current.add(Acl.initial(address.kind()));
                 }
-                AccessScript.replacing(before, address, current.isEmpty() ? null : current).forEach(script::add);
+                AccessScript.replacing(before, address, current.isEmpty() ? null : current)
+                        .forEach(script::add);
             }
         }
     }

@@ -105,8 +105,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     /** Returns the IDs of the later migrations that have affected the rows of some tables. */
     List<Long> laterMigrations(Set<Long> tableIds) {
         return version.catalog().restorePoints().stream()
-                .filter(later -> later.csn() > point.csn()
-                        && later.tableIds().stream().anyMatch(tableIds::contains))
+                .filter(later ->
+                        later.csn() > point.csn() && later.tableIds().stream().anyMatch(tableIds::contains))
                 .map(RestorePoint::migrationId)
                 .toList();
     }
@@ -154,7 +154,9 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 .collect(Collectors.groupingBy(
                         definition -> label(catalog, definition.subject()),
                         // Until its commit, a migration's index on a partitioned table counts as unfinished.
-                        Collectors.mapping(definition -> definition.sql().replaceFirst(" ONLINE NOWAIT\\z", ""), Collectors.toSet())));
+                        Collectors.mapping(
+                                definition -> definition.sql().replaceFirst(" ONLINE NOWAIT\\z", ""),
+                                Collectors.toSet())));
     }
 
     /** Returns the kind and name of a schema, or of the object that an address belongs to. */

@@ -9,8 +9,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
-import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.codec.KeyCodec;
@@ -63,7 +63,7 @@ public final class DatabaseContext {
 
     public final AbandonedObjects abandonedObjects = new AbandonedObjects(this);
     public final MigrationHistory migrations = new MigrationHistory(this);
-public final NotificationQueue notifications = new NotificationQueue();
+    public final NotificationQueue notifications = new NotificationQueue();
     public final ExportedSnapshots exportedSnapshots = new ExportedSnapshots();
 
     public final KeyMoves keyMoves = new KeyMoves();
@@ -144,7 +144,10 @@ public final NotificationQueue notifications = new NotificationQueue();
                 AtomicLong last = lastRowIds.get(kept.id());
                 for (long id : List.of(kept.beforeId(), kept.afterId())) {
                     TableDef version = (id == kept.afterId() ? point.after() : point.before()).table(kept.id());
-                    if (last != null && version != null && !version.hasPrimaryKey() && pipeline.tip().table(id) != null) {
+                    if (last != null
+                            && version != null
+                            && !version.hasPrimaryKey()
+                            && pipeline.tip().table(id) != null) {
                         last.accumulateAndGet(highestRowId(id), Math::max);
                     }
                 }
@@ -258,19 +261,19 @@ public final NotificationQueue notifications = new NotificationQueue();
     public void afterCommit(long bytes) {
         history.trim();
         retentionLimit.enforce();
-if (scheduler != null) {
-scheduler.afterCommit(retentionLimit.takeReleased() ? MaintenanceScheduler.UNKNOWN_BYTES : bytes);
-}
-}
+        if (scheduler != null) {
+            scheduler.afterCommit(retentionLimit.takeReleased() ? MaintenanceScheduler.UNKNOWN_BYTES : bytes);
+        }
+    }
 
-/** Applies the limits on retained tables without a commit, and returns the time at which to do so again. */
-public long enforceRetention() {
-retentionLimit.enforce();
-if (scheduler != null && retentionLimit.takeReleased()) {
-scheduler.afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
-}
-return retentionLimit.deadlineNanos();
-}
+    /** Applies the limits on retained tables without a commit, and returns the time at which to do so again. */
+    public long enforceRetention() {
+        retentionLimit.enforce();
+        if (scheduler != null && retentionLimit.takeReleased()) {
+            scheduler.afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+        }
+        return retentionLimit.deadlineNanos();
+    }
 
     /** See {@link MaintenanceScheduler#afterRollback}. */
     public void afterRollback() {
