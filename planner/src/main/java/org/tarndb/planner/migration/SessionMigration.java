@@ -1,5 +1,7 @@
 package org.tarndb.planner.migration;
 
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -471,6 +473,14 @@ public final class SessionMigration implements MigrationSession {
 public void beforeChange() {
 if (host.settings().onlineDdl() != OnlineDdl.OFF && !host.isJob() && !isStartingJob) {
 host.record();
+}
+}
+
+/** Reports a data statement. Under {@code online_dml}, one that can overwrite rows is recorded whatever its size. */
+public void beforeData(RequiredPrivileges privileges) {
+if (host.settings().onlineDml() && !host.readOnly() && privileges.requirements().stream().anyMatch(required ->
+(required.privilege() == Privilege.UPDATE || required.privilege() == Privilege.DELETE) && !required.object().name().isTemporary())) {
+beforeChange();
 }
 }
 

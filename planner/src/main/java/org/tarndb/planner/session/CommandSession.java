@@ -203,7 +203,7 @@ transaction.migrations().migration(); // It reports the first change to the hist
         TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) -> {
 Job job = transaction.migrations().startJob(sql, cancellation, limit(settings), origin(), attempt);
 if (job == null && transaction.migrations().hasChangedSharedSchema()) {
-session.transaction().recorder().start(transaction, session.settings());
+session.transaction().recorder().start(transaction, session.settings(), cancellation);
 }
 return Optional.ofNullable(job);
 };

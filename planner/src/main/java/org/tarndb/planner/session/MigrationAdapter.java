@@ -56,10 +56,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
 public void record() {
-Transaction transaction = writing();
-if (transaction != null) {
-session.transaction().recorder().start(transaction, settings());
-}
+session.transaction().recorder().start(writing(), settings(), currentContext().cancellation());
 }
 
 @Override

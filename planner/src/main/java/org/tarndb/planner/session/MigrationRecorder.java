@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.error.Cancellation;
 import java.util.ArrayList;
 import org.tarndb.txn.Database;
 import org.tarndb.storage.error.ErrorCode;
@@ -91,17 +92,19 @@ hasEnded = false;
         length += sql.length() + STATEMENT_LENGTH;
     }
 
-    /** Starts the entry unless it exists, and makes a transaction's commit complete it. */
-    void start(Transaction transaction, SessionSettings settings) {
+    /** Starts the entry unless it exists, and makes the commit of the transaction, which may start later, complete it. */
+    void start(@Nullable Transaction transaction, SessionSettings settings, Cancellation cancellation) {
         if (running == null) {
             if (statements.isEmpty()) { // A routine has set online_ddl.
-                statements.add(transaction.state().owner().statement());
+                statements.add(transaction == null ? OMITTED : transaction.state().owner().statement());
             }
             MigrationEntry.Origin described = originOf(settings, statements);
-            running = database.migrations().start(described, transaction.state().cancellation());
+            running = database.migrations().start(described, cancellation);
             origin = described;
 }
+if (transaction != null) {
 attach(transaction);
+}
     }
 
     /** Reports the transaction of a statement, which may be that of another attempt. */

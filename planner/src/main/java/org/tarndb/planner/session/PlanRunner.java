@@ -113,7 +113,10 @@ record PlanRunner(
             if (statement instanceof DoBlock || statement instanceof CallProcedure) {
                 transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
             }
-            if (!mayBeStage(plan)) {
+            if (plan instanceof DmlPlan || (plan instanceof LockingPlan query && query.writes())) {
+migration.beforeData(prepared.privileges());
+}
+if (!mayBeStage(plan)) {
                 migration.beforeOrdinary(prepared, context);
             }
         }

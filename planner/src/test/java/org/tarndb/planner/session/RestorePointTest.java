@@ -189,6 +189,16 @@ EncryptionKey key = files.key();
     }
 
     @Test
+void recordsSmallOverwritesUnderOnlineDml() {
+create();
+run("SET online_dml = on", "INSERT INTO t VALUES (0)", "SELECT * FROM t FOR UPDATE", "UPDATE t SET v = 0");
+run("BEGIN", "INSERT INTO t VALUES (-1)", "WITH d AS (DELETE FROM t RETURNING 1) SELECT 1", "COMMIT");
+check("[[1, committed], [2, committed]]", "SELECT id, outcome" + VIEW);
+check("[[820]]", "SELECT sum(v)" + asOf("t", "before", 1));
+check("[[41]]", "SELECT count(*)" + asOf("t", "before", 2));
+}
+
+@Test
     void measuresWaitOfWriter() {
         create();
         run("BEGIN", "ALTER TABLE t DROP s", "SELECT count(*) FROM t");
