@@ -25,7 +25,9 @@ public final class UndoCommand extends BaseCommand {
     private static final String HISTORY = """
             SELECT id, to_char(started, 'YYYY-MM-DD HH24:MI:SS') AS started, user_name AS "user", outcome,
                 to_char(restore_point_until, 'YYYY-MM-DD HH24:MI') AS undo_until,
-                left(regexp_replace(array_to_string(statements, '; '), '\\s+', ' ', 'g'), 60) AS statements
+                (SELECT left(regexp_replace(string_agg(sql, '; ' ORDER BY n), '\\s+', ' ', 'g'), 60)
+                    FROM unnest(statements) WITH ORDINALITY s (sql, n)
+                    WHERE sql !~* '^(BEGIN|SET|COMMIT)\\M') AS statements
             FROM information_schema.tarn_migrations ORDER BY id""";
 
     private final StandardStreams streams;

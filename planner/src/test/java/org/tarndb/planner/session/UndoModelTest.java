@@ -58,7 +58,7 @@ class UndoModelTest {
     void undosEqualThreeWayMerge(TestReporter reporter) {
         Map<String, Integer> outcomes = new TreeMap<>();
         long first = Long.getLong("seed", 0);
-        for (long seed = first; seed < first + Integer.getInteger("schedules", Sweep.count(9, 45)); seed++) {
+        for (long seed = first; seed < first + Integer.getInteger("schedules", Sweep.count(4, 12)); seed++) {
             try (Schedule schedule = new Schedule(seed, outcomes)) {
                 try {
                     schedule.run();

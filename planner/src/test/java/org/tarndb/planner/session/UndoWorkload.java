@@ -65,7 +65,8 @@ final class UndoWorkload {
         List<Statement> statements = new ArrayList<>();
         for (int count = 1 + random.nextInt(4); statements.size() < count; ) {
             Statement statement = change(changed);
-            if (statement != null && isValid(statement, changed)) {
+            // A transaction that only inserts a few rows is not a migration.
+            if (statement != null && !(statements.isEmpty() && statement.sql().startsWith("INSERT")) && isValid(statement, changed)) {
                 statement.applyTo(changed);
                 statements.add(statement);
             }
@@ -96,7 +97,8 @@ final class UndoWorkload {
             case 3, 4 -> changes.addColumn();
             case 5, 6, 7 -> table.columns().size() == 1 ? null : changes.dropColumn();
             case 8 -> changes.renameColumn();
-            case 9, 10, 11 -> column.defaultValue() != null ? null : changes.changeType();
+            // As in PostgreSQL, the check of a text column loses its cast.
+            case 9, 10, 11 -> column.defaultValue() != null || (column.checked() && column.type() == Type.TEXT) ? null : changes.changeType();
             case 12 -> changes.toggleNotNull();
             case 13 -> changes.changeDefault();
             case 14 -> changes.toggleUnique();
