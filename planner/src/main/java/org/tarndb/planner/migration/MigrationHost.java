@@ -3,6 +3,7 @@ package org.tarndb.planner.migration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.tarndb.planner.exec.scan.AsOf;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -127,7 +128,7 @@ void record();
     ReadView forPlanning(ReadView view);
 
     /** Runs a plan as a statement of the open transaction, and returns its update count. */
-    long run(TableModify plan, String sql, Parameters parameters);
+    long run(TableModify plan, List<AsOf> versions, String sql, Parameters parameters);
 
     /**
      * Runs {@link org.tarndb.txn.MigrationRunner#explainBackfill} in the open transaction or, if {@code alone}, in

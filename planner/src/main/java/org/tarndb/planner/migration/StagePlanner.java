@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.tarndb.planner.exec.scan.KeyLookup;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.CurrentOf;
@@ -209,7 +210,7 @@ final class StagePlanner {
             if (runs) {
                 session.openDefinitions(planned, true, caller.cancellation());
             }
-            Body body = new Body(plan, planned, prepared.sql(), parameters);
+            Body body = new Body(planned, prepared.sql(), parameters);
             TableLinks links = compilation.links();
             // The conditions may contain inlined routines, so pruning must use the plan whose definitions are locked.
             boolean isPruned = statement instanceof InPartition part
@@ -230,7 +231,13 @@ final class StagePlanner {
             body.isReproducible = !links.callsChangingFunction();
             if (runs) {
                 if (!planned.asOfNodes().isEmpty()) {
-                    body.repairPlan = planForFewRows(statement, prepared, context, view);
+                    body.forRepairs = planForFewRows(statement, prepared, context, view);
+                    // Lookups return the rows in key order. A hash join that spills does not, which slows the writes.
+                    if (!inserts
+                            && links.references().size() == 1
+                            && Lists.allMatch(body.forRepairs.asOfNodes(), node -> node.input() instanceof KeyLookup)) {
+                        body.forAllRows = body.forRepairs;
+                    }
                 }
                 body.use = times.addStage(plan, links, repairs.values());
                 boolean hasTriggers = !triggersOf(plan).isEmpty();
@@ -243,14 +250,15 @@ final class StagePlanner {
     }
 
     /** Returns a plan that looks up the rows of earlier versions, which a repair must not scan as a whole. */
-    private TableModify planForFewRows(
+    private PlannedStatement planForFewRows(
             Analysis statement, HostStatement prepared, StatementContext context, ReadView view) {
         PlanGuards guards = new PlanGuards(view, context);
         guards.assumeFewRows();
-        QueryCompilation compilation = QueryPlanners.withoutFastPath(
-                session.planner(prepared, context, new PrivilegeCollector(), guards, view));
+        PrivilegeCollector privileges = new PrivilegeCollector();
+        QueryCompilation compilation = QueryPlanners.withoutFastPath(session.planner(prepared, context, privileges, guards, view));
         compilation.breakTies();
-        return statement.plan(compilation);
+        TableModify plan = statement.plan(compilation);
+        return PlannedStatement.of(plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants<>());
     }
 
     /** Rejects a draw by a stage whose values would have to follow the order of rows that a repair does not see. */
@@ -260,18 +268,18 @@ final class StagePlanner {
 
     /** The execution of a stage's plan, in the first round and in each repair. */
     private final class Body implements DataStatement.Body {
-        private final TableModify plan;
         private final PlannedStatement planned;
         private final String sql;
         private final Parameters parameters;
-        private TableModify repairPlan;
+        private PlannedStatement forAllRows;
+        private PlannedStatement forRepairs;
         private TimeUses.Use use = new TimeUses.Use();
         private boolean mustNotDraw;
         private boolean isReproducible;
 
-        Body(TableModify plan, PlannedStatement planned, String sql, Parameters parameters) {
-            this.plan = plan;
-            this.repairPlan = plan;
+        Body(PlannedStatement planned, String sql, Parameters parameters) {
+            this.forAllRows = planned;
+            this.forRepairs = planned;
             this.planned = planned;
             this.sql = sql;
             this.parameters = parameters;
@@ -289,20 +297,20 @@ final class StagePlanner {
 
         @Override
         public DataStatement.Counts execute() {
-            return run(plan);
+            return run(forAllRows);
         }
 
         @Override
         public DataStatement.Counts repair() {
-            return run(repairPlan);
+            return run(forRepairs);
         }
 
-        private DataStatement.Counts run(TableModify chosen) {
+        private DataStatement.Counts run(PlannedStatement chosen) {
             long readBefore = session.rowsRead();
             migration.onLookup(planned.privileges().names());
             running = this;
             try {
-                long count = times.runStage(use, () -> session.run(chosen, sql, parameters));
+                long count = times.runStage(use, () -> session.run((TableModify) chosen.plan(), chosen.asOfNodes(), sql, parameters));
                 return new DataStatement.Counts(
                         count, Math.max(0, session.rowsRead() - readBefore - RepairPlanner.SMALL_ROWS));
             } finally {

@@ -163,6 +163,15 @@ final class JoinPlanner {
         }
         JoinKind kind = request.condition.kind();
         JoinKind swapped = keepsLeftOrder(join) ? null : swapSides(kind);
+        if (kind == JoinKind.INNER && planner.estimator().assumesFewRows()) {
+            // Lookups that test nothing else run in batches.
+            List<RexNode> conjuncts = Rexes.conjuncts(join.getCondition());
+            List<RexNode> keys = Lists.filter(conjuncts, conjunct -> conjunct.getKind() == SqlKind.EQUALS);
+            if (!keys.isEmpty() && keys.size() < conjuncts.size()) {
+                RelNode matches = Rels.join(join.getLeft(), join.getRight(), Rexes.and(keys), JoinRelType.INNER);
+                return planner.plan(Rels.filter(matches, Lists.filter(conjuncts, other -> !keys.contains(other))), required);
+            }
+        }
         if (!offerRepairLookup(request, false, kind)
                 && (swapped == null || !offerRepairLookup(request, true, swapped))
                 && !offerSingleLookup(request, false, kind)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.tarndb.planner.exec.scan.AsOf;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -197,14 +198,17 @@ session.transaction().recorder().start(writing(), settings(), currentContext().c
     }
 
     @Override
-    public long run(TableModify plan, String sql, Parameters parameters) {
+    public long run(TableModify plan, List<AsOf> versions, String sql, Parameters parameters) {
         long[] count = {0};
         session.executor()
                 .runInternal(
                         sql,
                         currentContext().cancellation(),
                         parameters,
-                        scope -> count[0] = plan.run(scope, currentContext()).updateCount());
+                        scope -> {
+// Workers can only read the resolved versions.
+versions.forEach(node -> currentContext().at(node.point(), scope.view()));
+count[0] = plan.run(scope, currentContext()).updateCount(); });
         return count[0];
     }
 

@@ -11,6 +11,7 @@ import org.tarndb.planner.exec.Morsel;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.RuntimeFilter;
+import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.LookupBatch;
 import org.tarndb.planner.vector.Batch;
@@ -52,6 +53,9 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
     }
 
     private Operator join(Operator rows, ExecutionContext context) {
+        if (right instanceof AsOf earlier && earlier.input() instanceof KeyLookup lookup && kind.outputsRight()) {
+            return new LookupOperator(this, rows, lookup, context.at(earlier.point()));
+        }
         return right instanceof KeyLookup lookup && kind.outputsRight()
                 ? new LookupOperator(this, rows, lookup, context)
                 : new RerunOperator(this, rows, context);
