@@ -471,16 +471,20 @@ public final class SessionMigration implements MigrationSession {
 
     @Override
 public void beforeChange() {
-if (host.settings().onlineDdl() != OnlineDdl.OFF && !host.isJob() && !isStartingJob) {
+if (isRecording()) {
 host.record();
 }
 }
 
+private boolean isRecording() {
+return host.settings().onlineDdl() != OnlineDdl.OFF && !host.isJob() && !isStartingJob;
+}
+
 /** Reports a data statement. Under {@code online_dml}, one that can overwrite rows is recorded whatever its size. */
-public void beforeData(RequiredPrivileges privileges) {
+public void beforeData(String sql, RequiredPrivileges privileges) {
 if (host.settings().onlineDml() && !host.readOnly() && privileges.requirements().stream().anyMatch(required ->
-(required.privilege() == Privilege.UPDATE || required.privilege() == Privilege.DELETE) && !required.object().name().isTemporary())) {
-beforeChange();
+(required.privilege() == Privilege.UPDATE || required.privilege() == Privilege.DELETE) && !required.object().name().isTemporary()) && isRecording()) {
+host.recordOverwrite(sql);
 }
 }
 

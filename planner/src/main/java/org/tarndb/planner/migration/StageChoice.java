@@ -78,9 +78,13 @@ public final class StageChoice {
         if (!mayStage()) {
             return writeOrdinary(prepared, context, ordinary);
         }
-        session.chooseVariant(prepared, context);
-        PlannedStatement planned = prepared.planned();
-        boolean isLarge = isLarge(planned);
+        if (prepared.planned().isValidFor(session.forPlanning(session.view()))) {
+session.chooseVariant(prepared, context);
+} else {
+session.refresh(prepared, context); // An outdated plan has the estimates of earlier parameter values.
+}
+PlannedStatement planned = prepared.planned();
+boolean isLarge = isLarge(planned);
         if (!session.isMigration() && !(isLarge && changesManyRows(planned))) {
             return isRepeatable() && !planned.sizes().isEmpty()
                     ? onManyRows(

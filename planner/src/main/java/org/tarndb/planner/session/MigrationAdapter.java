@@ -60,6 +60,13 @@ session.transaction().recorder().start(writing(), settings(), currentContext().c
 }
 
 @Override
+public void recordOverwrite(String sql) {
+if (!session.transaction().recorder().isBatch(sql)) {
+record();
+}
+}
+
+@Override
     public @Nullable Transaction open() {
         return session.transaction().open();
     }

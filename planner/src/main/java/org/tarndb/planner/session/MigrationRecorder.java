@@ -1,5 +1,9 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.env.Clock;
+import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.HashMap;
 import org.tarndb.storage.error.Cancellation;
 import java.util.ArrayList;
 import org.tarndb.txn.Database;
@@ -27,7 +31,20 @@ final class MigrationRecorder {
 
     private static final String OMITTED = "...";
 
-    private final Database database;
+    /** The number of transactions in a series that may start with the same data statement and still be recorded. */
+private static final int MAX_REPETITIONS = 10;
+
+/** The pause that ends such a series. */
+private static final long SERIES_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+private static final int MAX_SERIES_SHAPES = 1000;
+
+private final Database database;
+
+/** The number of transactions in the series that each statement has started, by the hash of its text without literals. */
+private final Map<Integer, Integer> series = new HashMap<>(0);
+
+private long seriesEndNanos;
 
     /** The client's statements, whose secrets are hidden only if they turn out to be a migration. */
     private final List<String> statements = new ArrayList<>(0);
@@ -92,7 +109,23 @@ hasEnded = false;
         length += sql.length() + STATEMENT_LENGTH;
     }
 
-    /** Starts the entry unless it exists, and makes the commit of the transaction, which may start later, complete it. */
+    /**
+ * Counts a data statement, and returns whether it continues a loop of batches. Recording each of those would displace
+ * all other restore points, and would write the table's memtable twice for each batch.
+ */
+boolean isBatch(String sql) {
+if (running != null) {
+return false;
+}
+Clock clock = database.env().clock();
+if (clock.nanoTime() - seriesEndNanos > 0 || series.size() > MAX_SERIES_SHAPES) {
+series.clear();
+}
+seriesEndNanos = clock.deadlineAfter(SERIES_NANOS);
+return series.merge(Passwords.withoutLiterals(sql).hashCode(), 1, (count, one) -> Math.min(count, MAX_REPETITIONS) + 1) > MAX_REPETITIONS;
+}
+
+/** Starts the entry unless it exists, and makes the commit of the transaction, which may start later, complete it. */
     void start(@Nullable Transaction transaction, SessionSettings settings, Cancellation cancellation) {
         if (running == null) {
             if (statements.isEmpty()) { // A routine has set online_ddl.

@@ -196,6 +196,9 @@ run("BEGIN", "INSERT INTO t VALUES (-1)", "WITH d AS (DELETE FROM t RETURNING 1)
 check("[[1, committed], [2, committed]]", "SELECT id, outcome" + VIEW);
 check("[[820]]", "SELECT sum(v)" + asOf("t", "before", 1));
 check("[[41]]", "SELECT count(*)" + asOf("t", "before", 2));
+
+run("DO $$ BEGIN FOR i IN 1..200 LOOP UPDATE t SET v = 1 WHERE id = i; COMMIT; END LOOP; END $$");
+check("[[12, 12]]", "SELECT count(*), count(restore_point_until)" + VIEW);
 }
 
 @Test
