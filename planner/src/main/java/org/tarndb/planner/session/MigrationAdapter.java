@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.tarndb.planner.exec.scan.AsOf;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -57,6 +58,13 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     @Override
 public void record() {
 session.transaction().recorder().start(writing(), settings(), currentContext().cancellation());
+}
+
+@Override
+public void recordOverwrite(String sql) {
+if (!session.transaction().recorder().isBatch(sql)) {
+record();
+}
 }
 
 @Override
@@ -197,14 +205,17 @@ session.transaction().recorder().start(writing(), settings(), currentContext().c
     }
 
     @Override
-    public long run(TableModify plan, String sql, Parameters parameters) {
+    public long run(TableModify plan, List<AsOf> versions, String sql, Parameters parameters) {
         long[] count = {0};
         session.executor()
                 .runInternal(
                         sql,
                         currentContext().cancellation(),
                         parameters,
-                        scope -> count[0] = plan.run(scope, currentContext()).updateCount());
+                        scope -> {
+// Workers can only read the resolved versions.
+versions.forEach(node -> currentContext().at(node.point(), scope.view()));
+count[0] = plan.run(scope, currentContext()).updateCount(); });
         return count[0];
     }
 
