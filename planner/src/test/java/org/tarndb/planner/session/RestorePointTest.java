@@ -197,7 +197,7 @@ check("[[1, committed], [2, committed]]", "SELECT id, outcome" + VIEW);
 check("[[820]]", "SELECT sum(v)" + asOf("t", "before", 1));
 check("[[41]]", "SELECT count(*)" + asOf("t", "before", 2));
 
-run("DO $$ BEGIN FOR i IN 1..200 LOOP UPDATE t SET v = 1 WHERE id = i; COMMIT; END LOOP; END $$");
+run(ROWS, "DO $$ BEGIN FOR i IN 1..200 LOOP UPDATE t SET v = 1 WHERE id = i; COMMIT; END LOOP; END $$");
 check("[[12, 12]]", "SELECT count(*), count(restore_point_until)" + VIEW);
 }
 
@@ -277,6 +277,17 @@ check("[[12, 12]]", "SELECT count(*), count(restore_point_until)" + VIEW);
     }
 
     @Test
+void emptyVersionKeepsItsIdsAcrossRestart() {
+create();
+run("CREATE TABLE e (a int)");
+cutPower(1);
+run("CREATE TABLE x AS SELECT 1 AS a", "CREATE TABLE y AS SELECT 1 AS a", "CREATE TABLE z AS SELECT 1 AS a");
+check("[]", "SELECT *" + asOf("e", "after", 1));
+run("SELECT tarn_purge_restore_points()");
+check("[[1, 1, 1]]", "SELECT * FROM x, y, z");
+}
+
+@Test
     void expiresWithoutStatement() {
         open(DIRECTORY);
         run("CREATE TABLE t AS SELECT 'forgotten'::text AS s", "SET online_ddl = prefer", "DROP TABLE t", "CHECKPOINT");

@@ -211,7 +211,9 @@ return graph.migrations().points();
 
 public Catalog withMigrations(long historyId, List<RestorePoint> points) {
 ObjectGraph changed = graph.withStorage(graph.shadows(), new ObjectGraph.Migrations(historyId, List.copyOf(points)));
-return new Catalog(schemas, changed, lastObjectId, properties, publications, comments, access, streams);
+// A version without rows has no shadow table, but no other object may get its ID.
+long highestId = points.stream().flatMap(point -> point.tables().stream()).mapToLong(table -> Math.max(table.beforeId(), table.afterId())).reduce(lastObjectId, Math::max);
+return new Catalog(schemas, changed, highestId, properties, publications, comments, access, streams);
 }
 
 /** Returns whether a shadow table holds the history of migrations, or belongs to a restore point. */

@@ -27,7 +27,8 @@ import org.tarndb.txn.ddl.CatalogChange.ForgetMigrations;
 final class RetentionLimit {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long MAX_SLEEP_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final int PAUSE_FACTOR = 200;
+private static final long MAX_SLEEP_NANOS = TimeUnit.HOURS.toNanos(1);
 
 private final CommitPipeline pipeline;
     private final StoreManager stores;
@@ -74,7 +75,8 @@ return clock.deadlineAfter(Math.max(INTERVAL_NANOS, Math.min(TimeUnit.MICROSECON
 }
 
 private void measure() {
-        try (Pin pin = stores.pin()) {
+long startNanos = clock.nanoTime();
+try (Pin pin = stores.pin()) {
             DatabaseVersion tip = pipeline.tip();
             ChangeLog log = ChangeLog.of(tip);
             retainsTables = log.retainsTables() || !tip.catalog().restorePoints().isEmpty();
@@ -92,6 +94,8 @@ if (!excess.isEmpty()) {
 pipeline.prepare(Changes.ofCatalog(new ForgetMigrations(excess, ForgetMigrations.Extent.RESTORE_POINT)), Durability.DEFAULT, null);
 released.set(true);
 }
+// Comparing tables on the heap takes longer the more they differ.
+dueNanos = clock.deadlineAfter(Math.max(INTERVAL_NANOS, PAUSE_FACTOR * (clock.nanoTime() - startNanos)));
 } catch (TarnException e) {
             measured = null; // The caller's commit has succeeded, and the next one measures again.
         }

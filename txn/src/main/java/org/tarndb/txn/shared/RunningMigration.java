@@ -21,7 +21,9 @@ import java.util.TreeMap;
 public final class RunningMigration {
     private final DatabaseContext context;
     private final long epoch;
-    private volatile MigrationEntry entry;
+    
+/** The entry that this node shows until the history has an outcome. */
+private volatile MigrationEntry entry;
 
     RunningMigration(DatabaseContext context, MigrationEntry entry) {
         this.context = context;
@@ -93,14 +95,15 @@ return context.migrations.change(entry.committing(false, Map.of()), keeps ? List
      */
     public void abort(@Nullable TarnException error) {
         MigrationEntry ended = context.migrations.aborted(entry, error);
-        if (error == null || error.code() != ErrorCode.OUTCOME_UNKNOWN) {
-            entry = ended;
+        boolean isKnown = error == null || error.code() != ErrorCode.OUTCOME_UNKNOWN;
 context.migrations.track(this);
-        }
         context.abandonedObjects.add(version -> {
             try (Pin pin = context.stores.pin()) {
                 MigrationEntry stored = isCurrent() ? MigrationLog.find(version, ended.id()) : null;
                 if (stored != null && stored.isRunning()) {
+if (isKnown && version == context.pipeline.tip()) { // No commit of the migration is prepared.
+entry = ended;
+}
                     return List.of(new CatalogChange.RecordMigration(ended, 0, null));
 }
 } catch (TarnException e) {
