@@ -2,7 +2,6 @@ package org.tarndb.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -59,13 +58,14 @@ class UndoDumpTest {
         ShellRun undo = ShellRun.ofUndo(DATABASE, "--apply");
         assertEquals(0, undo.exitCode(), undo.err() + undo.out());
         String actual = dump();
-        assertTrue(expected.equals(actual), () -> "lost " + linesOnlyIn(expected, actual) + ", gained " + linesOnlyIn(actual, expected) + " after\n" + undo.out());
+        assertEquals(statementsOnlyIn(expected, actual), statementsOnlyIn(actual, expected), undo.out());
     }
 
-    private static List<String> linesOnlyIn(String text, String other) {
-        List<String> lines = new ArrayList<>(text.lines().toList());
-        other.lines().forEach(lines::remove);
-        return lines;
+    /** Ignores the order of the statements, because a dump lists indexes and constraints in the order of their creation. */
+    private static List<String> statementsOnlyIn(String dump, String other) {
+        List<String> statements = new ArrayList<>(List.of(dump.split("\n\n", -1)));
+        List.of(other.split("\n\n", -1)).forEach(statements::remove);
+        return statements;
     }
 
     private static String dump() {

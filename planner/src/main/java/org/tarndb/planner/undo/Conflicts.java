@@ -60,7 +60,8 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         SqlType type = column.type();
         String value = Values.of("t", column);
         String sql = column.effectiveDefault();
-        String fromDefault = sql == null || column.isIdentity() || !CheckProofs.dependsOnlyOnRow(table, sql)
+        // The proof takes a condition.
+        String fromDefault = sql == null || column.isIdentity() || !CheckProofs.dependsOnlyOnRow(table, "(" + sql + ")::text = ''")
                 ? value + " IS NOT NULL"
                 : Values.differs(
                         value, "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type), type);

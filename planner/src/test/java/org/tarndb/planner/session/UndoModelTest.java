@@ -88,6 +88,10 @@ class UndoModelTest {
         final Set<Integer> tables = new TreeSet<>();
         Function<World, Prediction> prediction = world -> new Prediction(world.now(), null);
         boolean isUndo;
+
+        /** Small data statements without DDL take ordinary locks, and do not act as if they ran at their commit. */
+        boolean allowsWrites = true;
+
         String outcome = IN_DOUBT;
         int startedWrites;
 
@@ -160,6 +164,7 @@ class UndoModelTest {
         private Actor.Action migration(Race race) {
             List<Statement> statements = workload.migration(world().now());
             statements.forEach(statement -> race.tables.add(statement.table()));
+            race.allowsWrites = statements.stream().map(Statement::sql).anyMatch(MigrationSchedule::isDdl);
             race.prediction = world -> {
                 UndoModel result = world.now().copy();
                 statements.forEach(statement -> statement.applyTo(result));
@@ -247,7 +252,7 @@ class UndoModelTest {
         private void interleave(Race race, Actor.Action migration) {
             DeterministicScheduler scheduler = instance.scheduler;
             int writesBefore = random.nextInt(race.isUndo ? 6 : 2);
-            int writes = writesBefore + random.nextInt(5);
+            int writes = writesBefore + (race.allowsWrites ? random.nextInt(5) : 0);
             int turnsPerWrite = 1 << random.nextInt(6);
             Call<?> migrating = null;
             Call<?> writing = null;
