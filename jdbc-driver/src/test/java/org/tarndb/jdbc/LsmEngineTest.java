@@ -246,7 +246,7 @@ class LsmEngineTest {
     @ValueSource(strings = {"lsm", "memory"})
     void changesShortColumnsWithoutTouchingLargeValues(String engine) throws SQLException {
         List<byte[]> bodies = loadDocuments(engine);
-run("SET DATABASE restore_point_retention 0"); // A restore point would write the values that are on the heap.
+        run("SET DATABASE restore_point_retention 0"); // A restore point would write the values that are on the heap.
         for (String sql : List.of(
                 "UPDATE doc SET n = n + 1 RETURNING title",
                 "INSERT INTO doc VALUES (1, 1, '', '') ON CONFLICT (id) DO UPDATE SET title = 'new'",

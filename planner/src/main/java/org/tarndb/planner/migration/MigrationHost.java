@@ -43,12 +43,12 @@ public interface MigrationHost {
     void warn(String message);
 
     /** Adds the transaction to the history of migrations, unless it is there. */
-void record();
+    void record();
 
-/** Acts like {@link #record} for a data statement, unless that is one of many batches. */
-void recordOverwrite(String sql);
+    /** Acts like {@link #record} for a data statement, unless that is one of many batches. */
+    void recordOverwrite(String sql);
 
-// The transaction
+    // The transaction
 
     /** Returns the transaction that several statements share, or null. */
     @Nullable

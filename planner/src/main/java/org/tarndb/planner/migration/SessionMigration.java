@@ -1,7 +1,5 @@
 package org.tarndb.planner.migration;
 
-import org.tarndb.storage.catalog.Privilege;
-import org.tarndb.planner.analyzer.RequiredPrivileges;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -11,12 +9,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.LockTables;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.migration.StatementLog.Position;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
@@ -50,7 +50,7 @@ public final class SessionMigration implements MigrationSession {
     private final StageChoice choice;
     private boolean isStartingJob;
 
-/** Whether a function has changed the session, for example with {@code set_config}. */
+    /** Whether a function has changed the session, for example with {@code set_config}. */
     private boolean hasEffects;
     /** Whether {@code now()} must stay the same, because the client or a statement that no replay can reach has it. */
     private boolean isTimeFixed;
@@ -470,35 +470,40 @@ public final class SessionMigration implements MigrationSession {
     // The start of a migration
 
     @Override
-public void beforeChange() {
-if (isRecording()) {
-host.record();
-}
-}
+    public void beforeChange() {
+        if (isRecording()) {
+            host.record();
+        }
+    }
 
-private boolean isRecording() {
-return host.settings().onlineDdl() != OnlineDdl.OFF && !host.isJob() && !isStartingJob;
-}
+    private boolean isRecording() {
+        return host.settings().onlineDdl() != OnlineDdl.OFF && !host.isJob() && !isStartingJob;
+    }
 
-/** Reports a data statement. Under {@code online_dml}, one that can overwrite rows is recorded whatever its size. */
-public void beforeData(String sql, RequiredPrivileges privileges) {
-if (host.settings().onlineDml() && !host.readOnly() && privileges.requirements().stream().anyMatch(required ->
-(required.privilege() == Privilege.UPDATE || required.privilege() == Privilege.DELETE) && !required.object().name().isTemporary()) && isRecording()) {
-host.recordOverwrite(sql);
-}
-}
+    /** Reports a data statement. Under {@code online_dml}, one that can overwrite rows is recorded whatever its size. */
+    public void beforeData(String sql, RequiredPrivileges privileges) {
+        if (host.settings().onlineDml()
+                && !host.readOnly()
+                && privileges.requirements().stream()
+                        .anyMatch(required ->
+                                (required.privilege() == Privilege.UPDATE || required.privilege() == Privilege.DELETE)
+                                        && !required.object().name().isTemporary())
+                && isRecording()) {
+            host.recordOverwrite(sql);
+        }
+    }
 
-/** Runs the ONLINE form of a statement, whose job has its own entry in the history. */
-public <T> T startingJob(Supplier<T> start) {
-isStartingJob = true;
-try {
-return start.get();
-} finally {
-isStartingJob = false;
-}
-}
+    /** Runs the ONLINE form of a statement, whose job has its own entry in the history. */
+    public <T> T startingJob(Supplier<T> start) {
+        isStartingJob = true;
+        try {
+            return start.get();
+        } finally {
+            isStartingJob = false;
+        }
+    }
 
-@Override
+    @Override
     public void beforeStart(long objectId) {
         if (wouldRestage(Set.of(objectId))) {
             fallback.restage();

@@ -79,12 +79,12 @@ public final class StageChoice {
             return writeOrdinary(prepared, context, ordinary);
         }
         if (prepared.planned().isValidFor(session.forPlanning(session.view()))) {
-session.chooseVariant(prepared, context);
-} else {
-session.refresh(prepared, context); // An outdated plan has the estimates of earlier parameter values.
-}
-PlannedStatement planned = prepared.planned();
-boolean isLarge = isLarge(planned);
+            session.chooseVariant(prepared, context);
+        } else {
+            session.refresh(prepared, context); // An outdated plan has the estimates of earlier parameter values.
+        }
+        PlannedStatement planned = prepared.planned();
+        boolean isLarge = isLarge(planned);
         if (!session.isMigration() && !(isLarge && changesManyRows(planned))) {
             return isRepeatable() && !planned.sizes().isEmpty()
                     ? onManyRows(

@@ -55,18 +55,20 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-public void record() {
-session.transaction().recorder().start(writing(), settings(), currentContext().cancellation());
-}
+    public void record() {
+        session.transaction()
+                .recorder()
+                .start(writing(), settings(), currentContext().cancellation());
+    }
 
-@Override
-public void recordOverwrite(String sql) {
-if (!session.transaction().recorder().isBatch(sql)) {
-record();
-}
-}
+    @Override
+    public void recordOverwrite(String sql) {
+        if (!session.transaction().recorder().isBatch(sql)) {
+            record();
+        }
+    }
 
-@Override
+    @Override
     public @Nullable Transaction open() {
         return session.transaction().open();
     }

@@ -1,23 +1,24 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.env.Clock;
-import java.util.concurrent.TimeUnit;
-import java.util.Map;
-import java.util.HashMap;
-import org.tarndb.storage.error.Cancellation;
 import java.util.ArrayList;
-import org.tarndb.txn.Database;
-import org.tarndb.storage.error.ErrorCode;
+import java.util.HashMap;
 import java.util.List;
-import org.tarndb.txn.ddl.MigrationEntry;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
-import org.tarndb.txn.shared.RunningMigration;
 import org.tarndb.planner.settings.SessionSettings;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.Transaction;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.txn.shared.RunningMigration;
+
 /**
  * The entry of a session's transaction in the history of migrations. It spans the attempts of a statement, which can
  * each have a transaction of their own. Not thread-safe.
@@ -32,19 +33,19 @@ final class MigrationRecorder {
     private static final String OMITTED = "...";
 
     /** The number of transactions in a series that may start with the same data statement and still be recorded. */
-private static final int MAX_REPETITIONS = 10;
+    private static final int MAX_REPETITIONS = 10;
 
-/** The pause that ends such a series. */
-private static final long SERIES_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** The pause that ends such a series. */
+    private static final long SERIES_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-private static final int MAX_SERIES_SHAPES = 1000;
+    private static final int MAX_SERIES_SHAPES = 1000;
 
-private final Database database;
+    private final Database database;
 
-/** The number of transactions in the series that each statement has started, by the hash of its text without literals. */
-private final Map<Integer, Integer> series = new HashMap<>(0);
+    /** The number of transactions in the series that each statement has started, by the hash of its text without literals. */
+    private final Map<Integer, Integer> series = new HashMap<>(0);
 
-private long seriesEndNanos;
+    private long seriesEndNanos;
 
     /** The client's statements, whose secrets are hidden only if they turn out to be a migration. */
     private final List<String> statements = new ArrayList<>(0);
@@ -58,8 +59,8 @@ private long seriesEndNanos;
 
     private boolean isInStatement;
 
-/** Whether a transaction has ended during the running statement. */
-private boolean hasEnded;
+    /** Whether a transaction has ended during the running statement. */
+    private boolean hasEnded;
 
     MigrationRecorder(Database database) {
         this.database = database;
@@ -68,7 +69,8 @@ private boolean hasEnded;
     /** Describes a session and some statements, without their secrets. */
     static MigrationEntry.Origin originOf(SessionSettings settings, List<String> statements) {
         UserDef user = settings.identity().sessionUser();
-        MigrationEntry.Origin origin = new MigrationEntry.Origin(user.id(), user.name(), abbreviate(settings.applicationName(), 256), List.of(), false);
+        MigrationEntry.Origin origin = new MigrationEntry.Origin(
+                user.id(), user.name(), abbreviate(settings.applicationName(), 256), List.of(), false);
         for (String sql : statements) {
             origin = with(origin, sql);
         }
@@ -78,23 +80,29 @@ private boolean hasEnded;
     private static MigrationEntry.Origin with(MigrationEntry.Origin origin, String sql) {
         boolean hasSecrets = Passwords.mayHaveSecrets(sql);
         List<String> texts = new ArrayList<>(origin.statements());
-        int room = MAX_LENGTH - texts.stream().mapToInt(text -> text.length() + STATEMENT_LENGTH).sum();
+        int room = MAX_LENGTH
+                - texts.stream()
+                        .mapToInt(text -> text.length() + STATEMENT_LENGTH)
+                        .sum();
         if (room > 0) {
             texts.add(abbreviate(hasSecrets ? Passwords.redact(Passwords.withoutLiterals(sql)) : sql.strip(), room));
         } else if (!texts.get(texts.size() - 1).endsWith(OMITTED)) {
             texts.add(OMITTED);
         }
-        return new MigrationEntry.Origin(origin.userId(), origin.userName(), origin.applicationName(), texts, origin.hasSecrets() || hasSecrets);
+        return new MigrationEntry.Origin(
+                origin.userId(), origin.userName(), origin.applicationName(), texts, origin.hasSecrets() || hasSecrets);
     }
 
     private static String abbreviate(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length - (Character.isLowSurrogate(text.charAt(length)) ? 1 : 0)) + OMITTED;
+        return text.length() <= length
+                ? text
+                : text.substring(0, length - (Character.isLowSurrogate(text.charAt(length)) ? 1 : 0)) + OMITTED;
     }
 
     /** Reports a statement of the client, with its text if the transaction may be or become a migration. */
     void beforeStatement(@Nullable String sql) {
         isInStatement = true;
-hasEnded = false;
+        hasEnded = false;
         if (sql == null || (!statements.isEmpty() && sql.equals(statements.get(statements.size() - 1)))) {
             return;
         }
@@ -110,42 +118,49 @@ hasEnded = false;
     }
 
     /**
- * Counts a data statement, and returns whether it continues a loop of batches. Recording each of those would displace
- * all other restore points, and would write the table's memtable twice for each batch.
- */
-boolean isBatch(String sql) {
-if (running != null) {
-return false;
-}
-Clock clock = database.env().clock();
-if (clock.nanoTime() - seriesEndNanos > 0 || series.size() > MAX_SERIES_SHAPES) {
-series.clear();
-}
-seriesEndNanos = clock.deadlineAfter(SERIES_NANOS);
-return series.merge(Passwords.withoutLiterals(sql).hashCode(), 1, (count, one) -> Math.min(count, MAX_REPETITIONS) + 1) > MAX_REPETITIONS;
-}
+     * Counts a data statement, and returns whether it continues a loop of batches. Recording each of those would displace
+     * all other restore points, and would write the table's memtable twice for each batch.
+     */
+    boolean isBatch(String sql) {
+        if (running != null) {
+            return false;
+        }
+        Clock clock = database.env().clock();
+        if (clock.nanoTime() - seriesEndNanos > 0 || series.size() > MAX_SERIES_SHAPES) {
+            series.clear();
+        }
+        seriesEndNanos = clock.deadlineAfter(SERIES_NANOS);
+        return series.merge(
+                        Passwords.withoutLiterals(sql).hashCode(),
+                        1,
+                        (count, one) -> Math.min(count, MAX_REPETITIONS) + 1)
+                > MAX_REPETITIONS;
+    }
 
-/** Starts the entry unless it exists, and makes the commit of the transaction, which may start later, complete it. */
+    /** Starts the entry unless it exists, and makes the commit of the transaction, which may start later, complete it. */
     void start(@Nullable Transaction transaction, SessionSettings settings, Cancellation cancellation) {
         if (running == null) {
             if (statements.isEmpty()) { // A routine has set online_ddl.
-                statements.add(transaction == null ? OMITTED : transaction.state().owner().statement());
+                statements.add(
+                        transaction == null
+                                ? OMITTED
+                                : transaction.state().owner().statement());
             }
             MigrationEntry.Origin described = originOf(settings, statements);
             running = database.migrations().start(described, cancellation);
             origin = described;
-}
-if (transaction != null) {
-attach(transaction);
-}
+        }
+        if (transaction != null) {
+            attach(transaction);
+        }
     }
 
     /** Reports the transaction of a statement, which may be that of another attempt. */
     void attach(Transaction transaction) {
         if (running != null && !transaction.isRecorded()) {
-transaction.setRecorded(running);
-}
-}
+            transaction.setRecorded(running);
+        }
+    }
 
     void onError(TarnException cause) {
         if (running != null && cause.code() != ErrorCode.TRANSACTION_ABORTED) {
@@ -160,8 +175,8 @@ transaction.setRecorded(running);
      * @param succeeded whether any earlier error has been overcome
      */
     void afterStatement(@Nullable Transaction open, boolean isInBlock, boolean succeeded) {
-isInStatement = false;
-if (open == null && (hasEnded || !isInBlock)) {
+        isInStatement = false;
+        if (open == null && (hasEnded || !isInBlock)) {
             onEnd();
         } else if (succeeded) {
             error = null;
@@ -177,7 +192,7 @@ if (open == null && (hasEnded || !isInBlock)) {
     /** Reports the end of a transaction. A running statement may still try again in another. */
     void onEnd() {
         if (isInStatement) {
-hasEnded = true;
+            hasEnded = true;
             return;
         }
         RunningMigration ended = running;

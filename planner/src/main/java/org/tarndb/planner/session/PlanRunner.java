@@ -114,9 +114,9 @@ record PlanRunner(
                 transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
             }
             if (plan instanceof DmlPlan || (plan instanceof LockingPlan query && query.writes())) {
-migration.beforeData(prepared.sql(), prepared.privileges());
-}
-if (!mayBeStage(plan)) {
+                migration.beforeData(prepared.sql(), prepared.privileges());
+            }
+            if (!mayBeStage(plan)) {
                 migration.beforeOrdinary(prepared, context);
             }
         }
@@ -351,8 +351,8 @@ if (!mayBeStage(plan)) {
             for (int attempt = 1; ; attempt++) {
                 try {
                     if (writer != null) {
-transaction.recorder().attach(current);
-transaction.countEffect();
+                        transaction.recorder().attach(current);
+                        transaction.countEffect();
                         if (current.isReadOnlyNow()
                                 || (isImplicit && transaction.modes().becameReadOnly())) {
                             validator.requireWritable(current, writer);

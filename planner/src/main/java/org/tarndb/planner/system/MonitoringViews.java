@@ -106,7 +106,7 @@ final class MonitoringViews {
                 cluster(),
                 database(),
                 MigrationsView.create(database),
-indexProgress(),
+                indexProgress(),
                 ActivityView.create());
     }
 

@@ -154,7 +154,7 @@ class BackfillCostTest {
             Actor actor = scheduler.actor("other");
             actor.call(() -> {
                 run(migrator, "SET online_ddl = prefer", "CREATE TABLE first ()"); // The history takes an ID.
-run(other, "CREATE TABLE p (id int) PARTITION BY LIST (id)");
+                run(other, "CREATE TABLE p (id int) PARTITION BY LIST (id)");
                 for (int i = 0; i < 30; i++) {
                     run(other, "CREATE TABLE p" + i + " PARTITION OF p FOR VALUES IN (" + i + ")");
                 }
