@@ -2,6 +2,7 @@ package org.tarndb.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -105,6 +106,43 @@ class DocumentationTest {
                 statement.execute("ROLLBACK");
             }
         }
+    }
+
+    @Test
+    void undoGuideRuns() throws Exception {
+        List<String> sql = blocks("docs/guide/undo.md", "sql");
+        List<String> output = blocks("docs/guide/undo.md", "text");
+        String products = "SELECT string_agg(concat_ws(' | ', id, name, price) || chr(10), '' ORDER BY id) FROM product";
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            for (String part : sql.get(0).split(";\\s+")) {
+                statement.execute(part);
+            }
+            statement.execute(valueOf(statement, "SELECT tarn_undo(1)"));
+            assertEquals(output.get(0), valueOf(statement, products));
+
+            for (String part : sql.get(1).split(";\\s+")) {
+                statement.execute(part);
+            }
+            String script = valueOf(statement, "SELECT tarn_undo(3)");
+            String error = assertThrows(SQLException.class, () -> statement.execute(script)).getMessage();
+            output.get(1).lines().forEach(line -> assertTrue(error.contains(line.split(": ", 2)[1]), error));
+            statement.execute("ROLLBACK");
+            statement.execute(script.replaceFirst("CREATE TEMP TABLE[^;]*;", "")
+                    .replaceFirst("ALTER TABLE .* NOT NULL", sql.get(2) + "$0"));
+            assertEquals(output.get(0) + "4 | unknown | 8\n", valueOf(statement, products));
+
+            List<String> queries = sql.get(3).lines().toList();
+            assertEquals("1", valueOf(statement, queries.get(1).replace("4711", valueOf(statement, queries.get(0)))));
+            statement.execute(sql.get(4));
+            assertEquals("4", valueOf(statement, sql.get(5)));
+        }
+    }
+
+    private static String valueOf(Statement statement, String query) throws SQLException {
+        ResultSet rows = statement.executeQuery(query);
+        assertTrue(rows.next());
+        return rows.getString(1);
     }
 
     private static String methodOf(Statement statement, String sql) throws SQLException {
