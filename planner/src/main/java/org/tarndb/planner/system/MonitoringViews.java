@@ -26,6 +26,7 @@ import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseStatus;
@@ -221,8 +222,9 @@ final class MonitoringViews {
     }
 
     private static Stream<Store> listStores(Database database) {
-        return NamedStore.allOf(database.confirmedVersion()).stream()
-                .filter(named -> !named.isWrittenKeys())
+        DatabaseVersion version = database.confirmedVersion();
+        return NamedStore.allOf(version).stream()
+                .filter(named -> !named.isWrittenKeys() && !version.catalog().isOfMigrations(named.table()))
                 .map(named -> new Store(
                         named, StoreStatus.of(named.store()), database.stores().engineOf(named.table())));
     }

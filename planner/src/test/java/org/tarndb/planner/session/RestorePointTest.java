@@ -330,6 +330,7 @@ class RestorePointTest {
         long written = files.bytesWritten();
         run("ALTER TABLE big DROP i", "CHECKPOINT");
         assertTrue(files.bytesWritten() - written < 300_000);
+        check("[[big]]", "SELECT table_name FROM information_schema.tarn_storage");
         run("SET DATABASE max_restore_point_size '1MB'", "DROP TABLE big");
         check("[[1], [3]]", "SELECT id" + VIEW + " WHERE restore_point_until IS NOT NULL AND id <> 2");
 
