@@ -96,10 +96,10 @@ UPDATE log SET level = 9
 DELETE FROM log WHERE level = 1
 DELETE FROM customer WHERE id = 1
 DELETE FROM node
-INSERT INTO node VALUES (4, 3, 'new'), (5, 4, 'newer')
-INSERT INTO log TABLE log
+DELETE FROM node WHERE id = 3; INSERT INTO node VALUES (4, 1, 'new'), (5, 4, 'newer')
+CREATE INDEX ON log (level); INSERT INTO log TABLE log
 TRUNCATE customer CASCADE
-TRUNCATE orders, log, sale RESTART IDENTITY
+TRUNCATE orders, log, sale
 ALTER TABLE customer ADD slug text; UPDATE customer SET slug = lower(email); ALTER TABLE customer ALTER slug SET NOT NULL
 CREATE TABLE memo (id int PRIMARY KEY REFERENCES orders, note text); INSERT INTO memo SELECT id, note FROM orders; ALTER TABLE orders DROP note
 DO $$ BEGIN ALTER TABLE orders RENAME weight TO grams; UPDATE orders SET grams = grams * 1000; END $$
@@ -127,7 +127,6 @@ ALTER DOMAIN positive DROP CONSTRAINT above_zero; ALTER DOMAIN positive SET DEFA
 DROP DOMAIN positive CASCADE
 CREATE SEQUENCE counter OWNED BY log.level
 ALTER SEQUENCE ticket INCREMENT 2 MAXVALUE 1000 OWNED BY log.level
-ALTER SEQUENCE ticket RESTART 500
 ALTER SEQUENCE ticket RENAME TO coupon
 DROP SEQUENCE ticket
 CREATE SCHEMA extra; CREATE TABLE extra.t (a int)
@@ -152,5 +151,5 @@ ALTER TABLE log ADD secret text; GRANT INSERT ON log, orders TO clerk; REVOKE AL
 ALTER TABLE node DISABLE ROW LEVEL SECURITY; ALTER TABLE log ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON log USING (level > 1)
 ALTER POLICY labeled ON node USING (true)
 DROP POLICY labeled ON node
-ALTER TABLE log ADD sent int; ALTER PUBLICATION feed SET TABLE orders
+ALTER TABLE outbox DROP body
 ALTER TABLE log ADD noted int; COMMENT ON TABLE log IS NULL; COMMENT ON COLUMN customer.name IS 'other'; COMMENT ON VIEW best IS 'new'

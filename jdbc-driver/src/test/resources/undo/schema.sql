@@ -32,6 +32,7 @@ CREATE TABLE orders (
     note text
 );
 CREATE TABLE "Odd Schema"."select" ("a ""b""" int, "from" text, amount numeric, PRIMARY KEY ("a ""b""", "from"));
+CREATE TABLE outbox (id int PRIMARY KEY, body text);
 CREATE TABLE log (line text, level int);
 CREATE TABLE node (id int PRIMARY KEY, parent int REFERENCES node, label text) WITH (engine = 'memory');
 CREATE TABLE sale (id int, region text, amount int, PRIMARY KEY (id, region)) PARTITION BY LIST (region);
@@ -46,7 +47,8 @@ INSERT INTO orders (customer, total, quantity, weight, placed, note) VALUES
     (1, 10.25, 2, 0.1, '2026-01-01 10:30Z', repeat('long ', 2000)), (1, NULL, 1, '-0', NULL, NULL),
     (3, 7.5, 3, 'NaN', '2026-02-01 00:00Z', '');
 INSERT INTO "Odd Schema"."select" VALUES (1, 'x', 1.50), (1, 'y', 2);
-INSERT INTO log VALUES ('same', 1), ('same', 1), (NULL, NULL), ('last', 2);
+INSERT INTO outbox VALUES (1, 'hello');
+INSERT INTO log VALUES ('first', 2), (NULL, NULL), ('same', 1), ('same', 1);
 INSERT INTO node VALUES (2, NULL, 'root'), (1, 2, 'child'), (3, 1, NULL);
 INSERT INTO sale VALUES (1, 'north', 5), (2, 'north', 6), (3, 'south', 7);
 INSERT INTO sale_west VALUES (4, 'west', 8);
@@ -67,7 +69,7 @@ CREATE OPERATOR @@ (LEFTARG = int, RIGHTARG = int, FUNCTION = near);
 CREATE PROCEDURE nothing() LANGUAGE sql AS 'SELECT 1';
 ALTER TABLE node ENABLE ROW LEVEL SECURITY;
 CREATE POLICY labeled ON node TO clerk USING (label IS NOT NULL);
-CREATE PUBLICATION feed FOR TABLE node;
+CREATE PUBLICATION feed FOR TABLE outbox;
 GRANT SELECT, UPDATE (name) ON customer TO clerk;
 GRANT SELECT ON log, revenue TO clerk;
 COMMENT ON TABLE log IS 'table';

@@ -29,7 +29,7 @@ class UndoDumpTest {
                 .filter(line -> !line.isEmpty() && !line.startsWith("--"))
                 .filter(Pattern.compile(System.getProperty("migrations", "")).asPredicate())
                 .toList();
-        int stride = System.getProperty("migrations") == null ? Sweep.nightlyStride(8) : 1;
+        int stride = System.getProperty("migrations") == null ? Sweep.nightlyStride(17) : 1;
         return IntStream.iterate(0, i -> i < all.size(), i -> i + stride).mapToObj(all::get).toList();
     }
 

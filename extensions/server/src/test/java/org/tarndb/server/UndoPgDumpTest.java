@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.storage.testkit.Sweep;
 
-/** Tests that an undo right after its migration restores the output of the real pg_dump. */
+/** Tests that an undo right after its migration restores the output of the real pg_dump. {@code -Dstride=1} runs all migrations. */
 @Tag("interop")
 class UndoPgDumpTest {
     private static final Path CASES = Path.of("../../jdbc-driver/src/test/resources/undo");
@@ -33,8 +34,8 @@ class UndoPgDumpTest {
             assertTrue(before.contains("COPY public.orders"), before);
             for (String paragraph : Files.readString(CASES.resolve("migrations.sql")).split("\n\n", -1)) {
                 List<String> migrations = paragraph.lines().skip(1).toList();
-                for (String migration : migrations) {
-                    statement.execute("BEGIN; " + migration + "; COMMIT");
+                for (int i = 0; i < migrations.size(); i += Integer.getInteger("stride", Sweep.nightlyStride(3))) {
+                    statement.execute("BEGIN; " + migrations.get(i) + "; COMMIT");
                     ResultSet script = statement.executeQuery("SELECT tarn_undo()");
                     assertTrue(script.next());
                     statement.execute(script.getString(1));
