@@ -135,7 +135,8 @@ class DocumentationTest {
             List<String> queries = sql.get(3).lines().toList();
             assertEquals("1", valueOf(statement, queries.get(1).replace("4711", valueOf(statement, queries.get(0)))));
             statement.execute(sql.get(4));
-            assertEquals("4", valueOf(statement, sql.get(5)));
+            statement.execute(sql.get(5));
+            assertEquals("72000", assertThrows(SQLException.class, () -> valueOf(statement, "SELECT tarn_undo(3)")).getSQLState());
         }
     }
 

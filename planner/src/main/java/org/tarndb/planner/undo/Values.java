@@ -25,8 +25,6 @@ final class Values {
             TypeKind.SMALLINT,
             TypeKind.INTEGER,
             TypeKind.BIGINT,
-            TypeKind.REAL,
-            TypeKind.DOUBLE_PRECISION,
             TypeKind.CHAR,
             TypeKind.VARCHAR,
             TypeKind.TEXT,
@@ -53,6 +51,10 @@ final class Values {
     }
 
     private static String compare(String first, String operator, String second, SqlType type) {
+        if (type.kind() == TypeKind.REAL || type.kind() == TypeKind.DOUBLE_PRECISION) {
+            // Only the text tells 0 from -0, but extra_float_digits can round it.
+            return "(%1$s, %1$s::text)%2$s(%3$s, %3$s::text)".formatted(first, operator, second);
+        }
         String cast = !Collation.of(type).isDefault()
                 ? "::text COLLATE \"C\""
                 : EXACT.contains(type.kind()) ? "" : "::text";
