@@ -28,6 +28,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import liquibase.Liquibase;
 import liquibase.Scope;
+import liquibase.changelog.FastCheckService;
 import liquibase.command.CommandScope;
 import liquibase.database.Database;
 import liquibase.database.DatabaseFactory;
@@ -131,6 +132,7 @@ class LiquibaseTest {
             assertEquals(List.of("1"), query("TABLE t"));
 
             statement.execute("DELETE FROM databasechangelog WHERE id = '2' AND author = 'a'");
+            Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache(); // As a restart does.
             updateWith(directory, replacesChangeSet ? first + second.formatted("n + 1") : first);
             assertEquals(List.of(replacesChangeSet ? "2" : "1"), query("TABLE t"));
         }

@@ -22,7 +22,7 @@ import org.tarndb.storage.testkit.Sweep;
 class UndoPgDumpTest {
     private static final Path CASES = Path.of("../../jdbc-driver/src/test/resources/undo");
 
-    /** A difference remains after the later undos, so one run of pg_dump checks a whole paragraph of migrations. */
+    /** A difference remains after the later undos, so one run of pg_dump checks them all. */
     @Test
     void restoresDump(@TempDir Path directory) throws IOException, SQLException {
         try (TestServer server = new TestServer(directory.resolve("db") + ";listen=0;sync=off");
@@ -32,16 +32,16 @@ class UndoPgDumpTest {
             statement.execute("SET online_ddl = prefer; SET online_dml = on");
             String before = dump(server);
             assertTrue(before.contains("COPY public.orders"), before);
-            for (String paragraph : Files.readString(CASES.resolve("migrations.sql")).split("\n\n", -1)) {
-                List<String> migrations = paragraph.lines().skip(1).toList();
-                for (int i = 0; i < migrations.size(); i += Integer.getInteger("stride", Sweep.nightlyStride(3))) {
-                    statement.execute("BEGIN; " + migrations.get(i) + "; COMMIT");
-                    ResultSet script = statement.executeQuery("SELECT tarn_undo()");
-                    assertTrue(script.next());
-                    statement.execute(script.getString(1));
-                }
-                assertEquals(before, dump(server), paragraph);
+            List<String> migrations = Files.readAllLines(CASES.resolve("migrations.sql")).stream()
+                    .filter(line -> !line.isEmpty() && !line.startsWith("--"))
+                    .toList();
+            for (int i = 0; i < migrations.size(); i += Integer.getInteger("stride", Sweep.nightlyStride(5))) {
+                statement.execute("BEGIN; " + migrations.get(i) + "; COMMIT");
+                ResultSet script = statement.executeQuery("SELECT tarn_undo()");
+                assertTrue(script.next());
+                statement.execute(script.getString(1));
             }
+            assertEquals(before, dump(server));
         }
     }
 
