@@ -90,7 +90,7 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
                             "pg_is_in_recovery",
                             "pg_is_wal_replay_paused",
                             "tarn_conflict",
-"tarn_transaction_status" -> false;
+                            "tarn_transaction_status" -> false;
                     default -> true;
                 };
     }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.tarndb.planner.exec.scan.KeyLookup;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.CurrentOf;
@@ -24,6 +23,7 @@ import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.statistics.PartitionPruning;
@@ -255,10 +255,12 @@ final class StagePlanner {
         PlanGuards guards = new PlanGuards(view, context);
         guards.assumeFewRows();
         PrivilegeCollector privileges = new PrivilegeCollector();
-        QueryCompilation compilation = QueryPlanners.withoutFastPath(session.planner(prepared, context, privileges, guards, view));
+        QueryCompilation compilation =
+                QueryPlanners.withoutFastPath(session.planner(prepared, context, privileges, guards, view));
         compilation.breakTies();
         TableModify plan = statement.plan(compilation);
-        return PlannedStatement.of(plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants<>());
+        return PlannedStatement.of(
+                plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants<>());
     }
 
     /** Rejects a draw by a stage whose values would have to follow the order of rows that a repair does not see. */
@@ -310,7 +312,8 @@ final class StagePlanner {
             migration.onLookup(planned.privileges().names());
             running = this;
             try {
-                long count = times.runStage(use, () -> session.run((TableModify) chosen.plan(), chosen.asOfNodes(), sql, parameters));
+                long count = times.runStage(
+                        use, () -> session.run((TableModify) chosen.plan(), chosen.asOfNodes(), sql, parameters));
                 return new DataStatement.Counts(
                         count, Math.max(0, session.rowsRead() - readBefore - RepairPlanner.SMALL_ROWS));
             } finally {
@@ -325,7 +328,8 @@ final class StagePlanner {
         blockIf(
                 planned.targets().size() != 1
                         || planned.written().size() != 1
-                        || !Lists.allMatch(planned.asOfNodes(), node -> node.point().isFixed())
+                        || !Lists.allMatch(
+                                planned.asOfNodes(), node -> node.point().isFixed())
                         || !planned.snapshotScans().isEmpty(),
                 "It has a data-modifying WITH query, locks rows, writes through a view's trigger,"
                         + " or reads a version that no CSN literal names.");

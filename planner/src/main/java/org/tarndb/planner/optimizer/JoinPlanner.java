@@ -169,7 +169,8 @@ final class JoinPlanner {
             List<RexNode> keys = Lists.filter(conjuncts, conjunct -> conjunct.getKind() == SqlKind.EQUALS);
             if (!keys.isEmpty() && keys.size() < conjuncts.size()) {
                 RelNode matches = Rels.join(join.getLeft(), join.getRight(), Rexes.and(keys), JoinRelType.INNER);
-                return planner.plan(Rels.filter(matches, Lists.filter(conjuncts, other -> !keys.contains(other))), required);
+                return planner.plan(
+                        Rels.filter(matches, Lists.filter(conjuncts, other -> !keys.contains(other))), required);
             }
         }
         if (!offerRepairLookup(request, false, kind)

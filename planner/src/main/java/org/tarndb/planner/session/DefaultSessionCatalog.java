@@ -26,7 +26,6 @@ import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.planner.undo.UndoScript;
 import org.tarndb.planner.undo.UndoneMigration;
-import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -36,6 +35,7 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -76,12 +76,13 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     @Override
     public String undoScript(@Nullable Long migrationId, EvaluationContext context) {
         try (Pin pin = engine.database().stores().pin()) {
-return UndoScript.of(
-                UndoneMigration.find(engine.database(), migrationId),
-                new Authorizer(catalog(), context.session().services().authorizer().userId()),
-                this,
-                context.cancellation());
-}
+            return UndoScript.of(
+                    UndoneMigration.find(engine.database(), migrationId),
+                    new Authorizer(
+                            catalog(), context.session().services().authorizer().userId()),
+                    this,
+                    context.cancellation());
+        }
     }
 
     @Override

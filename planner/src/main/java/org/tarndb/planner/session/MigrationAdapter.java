@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.tarndb.planner.exec.scan.AsOf;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -13,6 +12,7 @@ import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.migration.HostStatement;
@@ -209,15 +209,11 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     @Override
     public long run(TableModify plan, List<AsOf> versions, String sql, Parameters parameters) {
         long[] count = {0};
-        session.executor()
-                .runInternal(
-                        sql,
-                        currentContext().cancellation(),
-                        parameters,
-                        scope -> {
-// Workers can only read the resolved versions.
-versions.forEach(node -> currentContext().at(node.point(), scope.view()));
-count[0] = plan.run(scope, currentContext()).updateCount(); });
+        session.executor().runInternal(sql, currentContext().cancellation(), parameters, scope -> {
+            // Workers can only read the resolved versions.
+            versions.forEach(node -> currentContext().at(node.point(), scope.view()));
+            count[0] = plan.run(scope, currentContext()).updateCount();
+        });
         return count[0];
     }
 

@@ -61,7 +61,9 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         String value = Values.of("t", column);
         String sql = column.effectiveDefault();
         // The proof takes a condition.
-        String fromDefault = sql == null || column.isIdentity() || !CheckProofs.dependsOnlyOnRow(table, "(" + sql + ")::text = ''")
+        String fromDefault = sql == null
+                        || column.isIdentity()
+                        || !CheckProofs.dependsOnlyOnRow(table, "(" + sql + ")::text = ''")
                 ? value + " IS NOT NULL"
                 : Values.differs(
                         value, "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type), type);

@@ -106,7 +106,8 @@ final class Renames {
         String old = Objects.requireNonNull(catalog.nameOf(address));
         if (!address.kind().isPart()) {
             add(address, alter(address) + " RENAME TO " + quote(name));
-            catalog = catalog.withObject(object.withName(new ObjectName(object.name().schema(), name)));
+            catalog = catalog.withObject(
+                    object.withName(new ObjectName(object.name().schema(), name)));
             return;
         }
         TableDef table = (TableDef) object;
@@ -116,21 +117,26 @@ final class Renames {
                 && (address.kind() != ObjectKind.COLUMN || table.partitionBound() == null)) {
             add(
                     address,
-                    alter(ObjectAddress.of(table)) + " RENAME " + address.kind() + " " + quote(old) + " TO " + quote(name));
+                    alter(ObjectAddress.of(table)) + " RENAME " + address.kind() + " " + quote(old) + " TO "
+                            + quote(name));
         }
         int ordinal = table.ordinalOfNumber(address.part());
         catalog = catalog.withTable(
                 address.kind() == ObjectKind.COLUMN
-                        ? TableAlterations.withChangedColumn(table, ordinal, table.columns().get(ordinal).withName(name))
+                        ? TableAlterations.withChangedColumn(
+                                table, ordinal, table.columns().get(ordinal).withName(name))
                         : table.index(address.part()) != null
-                                ? TableAlterations.withChangedIndex(table, address.part(), index -> index.withName(name))
+                                ? TableAlterations.withChangedIndex(
+                                        table, address.part(), index -> index.withName(name))
                                 : TableAlterations.withConstraintName(table, old, name));
     }
 
     private void move(SchemaObject object, ObjectName target) {
         if (!object.name().equals(target)) {
             if (object.owner() == null) { // Otherwise it follows its table.
-                add(ObjectAddress.of(object), alter(ObjectAddress.of(object)) + " SET SCHEMA " + quote(target.schema()));
+                add(
+                        ObjectAddress.of(object),
+                        alter(ObjectAddress.of(object)) + " SET SCHEMA " + quote(target.schema()));
             }
             catalog = (catalog.hasSchema(target.schema()) ? catalog : catalog.withSchema(target.schema()))
                     .withObject(object.withName(target));
@@ -143,10 +149,14 @@ final class Renames {
             labels.put(old.keys().get(i), old.labels().get(i));
         }
         if (old.keys().equals(migrated.keys())) {
-            Function<Long, String> current = key -> enumOf(old).labels().get(old.keys().indexOf(key));
+            Function<Long, String> current =
+                    key -> enumOf(old).labels().get(old.keys().indexOf(key));
             renameAll(labels, current, (key, label) -> {
                 ObjectAddress type = ObjectAddress.of(new TypeDef(old));
-                add(type, alter(type) + " RENAME VALUE " + quoteLiteral(current.apply(key)) + " TO " + quoteLiteral(label));
+                add(
+                        type,
+                        alter(type) + " RENAME VALUE " + quoteLiteral(current.apply(key)) + " TO "
+                                + quoteLiteral(label));
                 catalog = catalog.withObject(new TypeDef(enumOf(old).withRenamedLabel(current.apply(key), label)));
             });
         }

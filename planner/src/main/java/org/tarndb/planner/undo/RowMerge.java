@@ -32,13 +32,15 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
                         + (rows.isReplaced
                                 ? ""
                                 : "\n    AND "
-                                        + notExists(migration.beforeItem(id), sameKey("a", rows.after, "b", rows.before))));
+                                        + notExists(
+                                                migration.beforeItem(id), sameKey("a", rows.after, "b", rows.before))));
     }
 
     /** Returns whether a column needs a type in which both its earlier and its later values can be merged. */
     boolean mergesAsText(Pair pair) {
         return hasNewType.test(pair.before())
-                || (pair.isRetyped() && !Casts.isIdentity(pair.after().type(), pair.before().type()));
+                || (pair.isRetyped()
+                        && !Casts.isIdentity(pair.after().type(), pair.before().type()));
     }
 
     /**
@@ -59,7 +61,10 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
             String current = Values.of("t", pair.before());
             String earlier = Values.of("b", pair.before()) + (isText ? "::text" : "");
             String migrated = isText
-                    ? Values.text(Values.of("a", pair.after()), pair.after().type(), pair.before().type())
+                    ? Values.text(
+                            Values.of("a", pair.after()),
+                            pair.after().type(),
+                            pair.before().type())
                     : Values.of("a", pair.after());
             String unwritten = Values.same(current, migrated, type);
             conditions.add(unwritten + " AND " + Values.differs(migrated, earlier, type));
@@ -78,7 +83,9 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
                         + "\n    FROM " + migration.beforeItem(id) + (readsAfter ? ", " + migration.afterItem(id) : "")
                         + "\n    WHERE " + sameKey("t", rows.before, "b", rows.before)
                         + (readsAfter ? " AND " + sameKey("t", rows.before, "a", rows.after) : "")
-                        + (rows.dropped.isEmpty() ? "\n    AND (" + String.join("\n        OR ", conditions) + ")" : ""));
+                        + (rows.dropped.isEmpty()
+                                ? "\n    AND (" + String.join("\n        OR ", conditions) + ")"
+                                : ""));
     }
 
     /** Gives the rows that have no earlier version the default of a restored column. */
@@ -92,7 +99,9 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
     }
 
     void insertDeleted(RowChanges rows) {
-        String remains = notExists(migration.afterItem(rows.after.id()), rows.isReplaced ? "" : sameKey("a", rows.after, "b", rows.before));
+        String remains = notExists(
+                migration.afterItem(rows.after.id()),
+                rows.isReplaced ? "" : sameKey("a", rows.after, "b", rows.before));
         script.add(
                 "Restores the deleted rows. Fails if a newer row has the same key; to keep that one, add ON CONFLICT DO NOTHING.",
                 insert(rows.before) + (rows.isReplaced ? "" : "\n    WHERE " + remains));
@@ -102,7 +111,9 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
     String insert(TableDef table) {
         List<ColumnDef> stored = Lists.filter(table.columns(), column -> !column.isGenerated());
         return "INSERT INTO " + DdlGenerator.name(table)
-                + (stored.isEmpty() ? "" : " (" + String.join(", ", Lists.map(stored, column -> quote(column.name()))) + ")")
+                + (stored.isEmpty()
+                        ? ""
+                        : " (" + String.join(", ", Lists.map(stored, column -> quote(column.name()))) + ")")
                 + (Lists.anyMatch(stored, ColumnDef::isIdentity) ? " OVERRIDING SYSTEM VALUE" : "") + "\n    SELECT "
                 + String.join(", ", Lists.map(stored, this::earlier)) + " FROM " + migration.beforeItem(table.id());
     }

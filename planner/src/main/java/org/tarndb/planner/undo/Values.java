@@ -53,16 +53,16 @@ final class Values {
     }
 
     private static String compare(String first, String operator, String second, SqlType type) {
-        String cast = !Collation.of(type).isDefault()
-                ? "::text COLLATE \"C\""
-                : EXACT.contains(type.kind()) ? "" : "::text";
+        String cast =
+                !Collation.of(type).isDefault() ? "::text COLLATE \"C\"" : EXACT.contains(type.kind()) ? "" : "::text";
         return first + cast + operator + second + cast;
     }
 
     /** Returns the expressions that identify a row. */
     static List<String> key(String alias, TableDef table) {
         return table.hasPrimaryKey()
-                ? Lists.map(table.primaryKey(), ordinal -> of(alias, table.columns().get(ordinal)))
+                ? Lists.map(
+                        table.primaryKey(), ordinal -> of(alias, table.columns().get(ordinal)))
                 : List.of("tarn_row_key(" + alias + ".ctid)");
     }
 
@@ -96,7 +96,9 @@ final class Values {
             return text + " <> ALL (ARRAY["
                     + String.join(", ", Lists.map(to.enumDef().labels(), label -> quoteLiteral(label))) + "]::text[])";
         }
-        if ((Casts.isIdentity(from, to) && !from.equals(to)) || to.equals(SqlType.TEXT) || isUserDefined(to.baseType())) {
+        if ((Casts.isIdentity(from, to) && !from.equals(to))
+                || to.equals(SqlType.TEXT)
+                || isUserDefined(to.baseType())) {
             return null;
         }
         String back = text(text + cast(to), to, from);

@@ -43,7 +43,11 @@ public final class TableAlterations {
         return (number == 0 ? table.toBuilder() : renumbered(table, other -> other < ordinal ? other : other + 1))
                 .columns(columns)
                 .droppedColumnNumbers(
-                        number == 0 ? dropped : dropped.stream().filter(other -> other != number).toList())
+                        number == 0
+                                ? dropped
+                                : dropped.stream()
+                                        .filter(other -> other != number)
+                                        .toList())
                 .schemas(table.schemas().withColumn(ordinal, column.type(), missingValue))
                 .build();
     }

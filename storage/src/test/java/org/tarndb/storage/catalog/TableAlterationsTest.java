@@ -228,7 +228,9 @@ class TableAlterationsTest {
         byte[] first = schemas.layout().encode(new Object[] {7L});
         Set<Integer> ids = new HashSet<>(Set.of(65_000));
         for (int i = 0; i < 1_024; i++) {
-            schemas = i % 2 == 0 ? schemas.withColumn(schemas.columns().size(), SqlType.INTEGER, 1L) : schemas.withoutColumn(1);
+            schemas = i % 2 == 0
+                    ? schemas.withColumn(schemas.columns().size(), SqlType.INTEGER, 1L)
+                    : schemas.withoutColumn(1);
             assertTrue(ids.add(schemas.schemaId()), "schema ID must not be reused");
         }
         assertTrue(ids.contains(65_535) && ids.contains(0));

@@ -27,7 +27,9 @@ public sealed interface TableAlteration {
     record AddColumn(
             ColumnDef column,
             @Nullable Object missingValue,
-            @Nullable Supplier<@Nullable Object> currentValue, int number) implements TableAlteration {
+            @Nullable Supplier<@Nullable Object> currentValue,
+            int number)
+            implements TableAlteration {
         public AddColumn(ColumnDef column, @Nullable Object missingValue) {
             this(column, missingValue, null, 0);
         }

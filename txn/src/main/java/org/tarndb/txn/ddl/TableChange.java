@@ -73,13 +73,14 @@ public sealed interface TableChange {
             @Stored(1) int schemaId,
             @Stored(2) ColumnDef column,
             @Stored(value = 3, nullable = true) byte @Nullable [] missingValue,
- @Stored(4) int number)
+            @Stored(4) int number)
             implements Supplier<AddColumn> {
         StoredAddColumn(AddColumn add) {
             this(
                     add.schemaId,
                     add.column,
-                    add.missingValue == null ? null : RowSchemas.encodeValue(add.column.type(), add.missingValue), add.number);
+                    add.missingValue == null ? null : RowSchemas.encodeValue(add.column.type(), add.missingValue),
+                    add.number);
         }
 
         @Override

@@ -347,7 +347,9 @@ final class DataStage extends Stage {
                         () -> values.run(
                                 units,
                                 (key, row) -> inserts ? unitOf(base, row) : key,
-                                () -> lastCounts = units == null ? statement.body().execute() : statement.body().repair()));
+                                () -> lastCounts = units == null
+                                        ? statement.body().execute()
+                                        : statement.body().repair()));
         round.countRows(lastCounts.excessReads());
         if (statement.updatesOnConflict()) {
             requireSameKeys(round, base, rows.changesOf(target.id()));

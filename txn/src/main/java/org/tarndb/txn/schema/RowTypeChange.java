@@ -63,7 +63,8 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
         boolean added = after.columns().size() > before.columns().size();
         boolean constrained = false;
         if (added) {
-            if (after.droppedColumnNumbers().size() < before.droppedColumnNumbers().size()) {
+            if (after.droppedColumnNumbers().size()
+                    < before.droppedColumnNumbers().size()) {
                 requireNoValues();
             }
             ColumnDef column = after.columns().get(after.columns().size() - 1);

@@ -96,7 +96,8 @@ final class TableEditor {
             allRows(table).requireEmpty(column);
         }
         schema.changeTable(
-                table.id(), new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue(), add.number()));
+                table.id(),
+                new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue(), add.number()));
         if (add.currentValue() != null && schema.allowsStages() && statement.defers(table.id())) {
             TableDef added = statement.currentTable(table);
             schema.recorder()

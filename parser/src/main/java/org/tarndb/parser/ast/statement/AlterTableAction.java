@@ -18,7 +18,11 @@ public sealed interface AlterTableAction extends Node {
     }
 
     /** {@code ADD [COLUMN] [IF NOT EXISTS] column [POSITION number]}. */
-    record AddColumn(ColumnDefinition column, boolean ifNotExists, @Nullable Integer number, Position position) implements AlterTableAction {}
+    record AddColumn(
+            ColumnDefinition column,
+            boolean ifNotExists,
+            @Nullable Integer number,
+            Position position) implements AlterTableAction {}
 
     /** {@code DROP [COLUMN] [IF EXISTS] column}. */
     record DropColumn(Identifier column, boolean ifExists, DropBehavior behavior, Position position)

@@ -96,12 +96,12 @@ public final class AccessScript {
             script.addDatabase(database, DatabaseDef.MAIN);
         }
         if (withObjects) {
-        catalog.schemas().stream()
-                .filter(schema -> !SearchPath.isTemporary(schema))
-                .map(ObjectAddress::schema)
-                .forEach(script::addAcl);
-        script.statements.addAll(ofObjects(catalog, catalog.objects()));
-}
+            catalog.schemas().stream()
+                    .filter(schema -> !SearchPath.isTemporary(schema))
+                    .map(ObjectAddress::schema)
+                    .forEach(script::addAcl);
+            script.statements.addAll(ofObjects(catalog, catalog.objects()));
+        }
         catalog.access().defaultPrivileges().forEach(script::addDefaults);
         return script.statements;
     }
@@ -215,7 +215,8 @@ public final class AccessScript {
     private void addOwner(ObjectAddress address) {
         SchemaObject found = catalog.object(address.id());
         if (found == null || found.owner() == null) { // Otherwise it follows its table.
-            statements.add("ALTER " + target(address) + " OWNER TO " + name(catalog.access().acl(address).owner()));
+            statements.add("ALTER " + target(address) + " OWNER TO "
+                    + name(catalog.access().acl(address).owner()));
         }
     }
 

@@ -575,7 +575,9 @@ final class AlterTableExecutor {
         TableDef parent = ddl.current(table);
         for (TableDef partition : partitionsOf(parent)) {
             new AlterTableExecutor(ddl, partition, pending, new HashSet<>(usedBefore))
-                    .addColumn(PartitionParts.copy(ddl, column, parent, partition), partition.droppedColumnNumbers().contains(number) ? number : 0);
+                    .addColumn(
+                            PartitionParts.copy(ddl, column, parent, partition),
+                            partition.droppedColumnNumbers().contains(number) ? number : 0);
         }
 
         List<TableConstraint> keys = Lists.filter(node.constraints(), TableConstraint.ForeignKey.class::isInstance);

@@ -309,11 +309,13 @@ public final class DdlScript {
 
     /** Adds a statement that creates an object. It follows those of the objects that the object depends on. */
     void create(SchemaObject object, String statement) {
-        creates.computeIfAbsent(object.id(), unused -> new ArrayList<>()).add(about(ObjectAddress.of(object), Kind.CREATE, statement));
+        creates.computeIfAbsent(object.id(), unused -> new ArrayList<>())
+                .add(about(ObjectAddress.of(object), Kind.CREATE, statement));
     }
 
     void add(Section section, String statement) {
-        sections.computeIfAbsent(section, unused -> new ArrayList<>()).add(about(dumped, section == Section.ROWS ? Kind.ROWS : Kind.OTHER, statement));
+        sections.computeIfAbsent(section, unused -> new ArrayList<>())
+                .add(about(dumped, section == Section.ROWS ? Kind.ROWS : Kind.OTHER, statement));
     }
 
     /**
@@ -322,10 +324,12 @@ public final class DdlScript {
      */
     boolean mayCloseCycle(SchemaObject object, StoredSql sql) {
         Set<Long> visited = new HashSet<>();
-        return isItemized(object) || sql.uses().stream()
-                .anyMatch(used -> object.kind().isRelation() && !used.kind().isRoutine()
-                        ? used.kind().isRelation()
-                        : reaches(used, object, visited));
+        return isItemized(object)
+                || sql.uses().stream()
+                        .anyMatch(used ->
+                                object.kind().isRelation() && !used.kind().isRoutine()
+                                        ? used.kind().isRelation()
+                                        : reaches(used, object, visited));
     }
 
     private boolean reaches(ObjectAddress from, SchemaObject target, Set<Long> visited) {
@@ -494,7 +498,8 @@ public final class DdlScript {
         List<String> comments = new ArrayList<>();
         ObjectAddress defaultSchema = ObjectAddress.schema(Catalog.DEFAULT_SCHEMA);
         if (onSchemas && catalog.contains(defaultSchema) && catalog.comment(defaultSchema) == null) {
-            comments.add(about(defaultSchema, Kind.COMMENT, "COMMENT ON SCHEMA " + ddl.address(defaultSchema) + " IS NULL"));
+            comments.add(
+                    about(defaultSchema, Kind.COMMENT, "COMMENT ON SCHEMA " + ddl.address(defaultSchema) + " IS NULL"));
         }
         catalog.comments().forEach((address, text) -> {
             boolean initial = address.equals(defaultSchema) && text.equals(Catalog.DEFAULT_SCHEMA_COMMENT);

@@ -108,7 +108,8 @@ final class TableHandler extends ObjectHandler<TableDef> {
                     ColumnTunings.actions(
                                     Integer.toString(i + 1),
                                     index.columns().get(i).tuning())
-                            .forEach(action -> script.addAlteration(ObjectAddress.index(index),
+                            .forEach(action -> script.addAlteration(
+                                    ObjectAddress.index(index),
                                     "ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + action));
                 }
             }
@@ -130,8 +131,10 @@ final class TableHandler extends ObjectHandler<TableDef> {
         for (TableDef partition : isComplete ? List.<TableDef>of() : script.catalog.partitionsOf(table)) {
             IndexDef copy = partition.index(partition.inheritedPart(index.id()));
             if (copy != null) {
-                script.addAlteration(ObjectAddress.index(index), "ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + " ATTACH PARTITION "
-                        + DdlGenerator.sibling(partition, copy.name()));
+                script.addAlteration(
+                        ObjectAddress.index(index),
+                        "ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + " ATTACH PARTITION "
+                                + DdlGenerator.sibling(partition, copy.name()));
             }
         }
     }

@@ -353,9 +353,12 @@ public final class TriggerCommands {
             }
             if (trigger.mode() != TriggerDef.Mode.ORIGIN) {
                 String action = trigger.mode() == TriggerDef.Mode.DISABLED ? "DISABLE" : "ENABLE " + trigger.mode();
-                script.addAlteration(address, "ALTER TABLE "
-                        + (relation instanceof TableDef table && table.isPartitioned() ? "ONLY " : "")
-                        + DdlGenerator.name(relation) + " " + action + " TRIGGER " + Identifiers.quote(trigger.name()));
+                script.addAlteration(
+                        address,
+                        "ALTER TABLE "
+                                + (relation instanceof TableDef table && table.isPartitioned() ? "ONLY " : "")
+                                + DdlGenerator.name(relation) + " " + action + " TRIGGER "
+                                + Identifiers.quote(trigger.name()));
             }
             if (trigger.constraintName() != null && !trigger.constraintName().equals(trigger.name())) {
                 script.addTrigger(
