@@ -87,6 +87,7 @@ record DataMigrations(Trial trial, Connection connection) {
             throw new IllegalStateException("the undo has not restored the result of " + check);
         }
         trial.report(new Measurement(name + ", backfill", "ms", backfill.seconds() * 1000));
+        reportWriters(name + ", backfill", backfill);
         trial.report(new Measurement(name + ", undo", "ms", undo.seconds() * 1000));
         trial.report(new Measurement(name + ", undo relative to backfill", "ratio", undo.seconds() / backfill.seconds()));
         reportWriters(name + ", undo", undo);

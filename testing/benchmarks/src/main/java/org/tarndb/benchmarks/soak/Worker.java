@@ -158,8 +158,8 @@ record Worker(Bank bank, String properties) {
                 sql(connection, "mistake", """
                         BEGIN;
                         SET LOCAL online_ddl = require; SET LOCAL online_dml = on;
-                        UPDATE account SET region = 'us';
                         ALTER TABLE account DROP place;
+                        UPDATE account SET region = 'us';
                         COMMIT"""),
                 new Step("undo", () -> undo(connection)),
                 sql(connection, "vector-index", "CREATE INDEX ON account USING hnsw (place vector_l2_ops) ONLINE"),
