@@ -55,11 +55,10 @@ public final class RestorePoints {
 
     /** Returns the restore points that have not expired at a time. */
     static List<RestorePoint> validAt(long micros, Catalog catalog) {
-        return retentionMicros(catalog) == 0
-                ? List.of()
-                : catalog.restorePoints().stream()
-                        .filter(point -> untilMicros(point, catalog) > micros)
-                        .toList();
+        long retention = retentionMicros(catalog);
+        return catalog.restorePoints().stream()
+                .filter(point -> retention > 0 && micros - point.micros() < retention)
+                .toList();
     }
 
     /**
