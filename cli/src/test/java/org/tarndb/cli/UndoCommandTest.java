@@ -56,7 +56,9 @@ class UndoCommandTest {
         String id = assertUndo(0, "committed", database(), "--list")
                 .out()
                 .replaceAll("(?s).*\n *(\\d+) [^\n]*ALTER TABLE t DROP b.*", "$1");
-        assertEquals("The undo is committed.\n", assertUndo(0, "COMMIT;", database(), id, "--apply").err());
+        assertEquals(
+                "The undo is committed.\n",
+                assertUndo(0, "COMMIT;", database(), id, "--apply").err());
         assertEquals("id,a,b\n1,1,one\n2,2,two\na\n", sql("TABLE t; TABLE later"));
     }
 

@@ -30,7 +30,9 @@ class UndoDumpTest {
                 .filter(Pattern.compile(System.getProperty("migrations", "")).asPredicate())
                 .toList();
         int stride = System.getProperty("migrations") == null ? Sweep.nightlyStride(17) : 1;
-        return IntStream.iterate(0, i -> i < all.size(), i -> i + stride).mapToObj(all::get).toList();
+        return IntStream.iterate(0, i -> i < all.size(), i -> i + stride)
+                .mapToObj(all::get)
+                .toList();
     }
 
     @ParameterizedTest

@@ -112,7 +112,8 @@ class DocumentationTest {
     void undoGuideRuns() throws Exception {
         List<String> sql = blocks("docs/guide/undo.md", "sql");
         List<String> output = blocks("docs/guide/undo.md", "text");
-        String products = "SELECT string_agg(concat_ws(' | ', id, name, price) || chr(10), '' ORDER BY id) FROM product";
+        String products =
+                "SELECT string_agg(concat_ws(' | ', id, name, price) || chr(10), '' ORDER BY id) FROM product";
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
                 Statement statement = connection.createStatement()) {
             for (String part : sql.get(0).split(";\\s+")) {
@@ -125,7 +126,8 @@ class DocumentationTest {
                 statement.execute(part);
             }
             String script = valueOf(statement, "SELECT tarn_undo(3)");
-            String error = assertThrows(SQLException.class, () -> statement.execute(script)).getMessage();
+            String error = assertThrows(SQLException.class, () -> statement.execute(script))
+                    .getMessage();
             output.get(1).lines().forEach(line -> assertTrue(error.contains(line.split(": ", 2)[1]), error));
             statement.execute("ROLLBACK");
             statement.execute(script.replaceFirst("CREATE TEMP TABLE[^;]*;", "")
@@ -136,7 +138,10 @@ class DocumentationTest {
             assertEquals("1", valueOf(statement, queries.get(1).replace("4711", valueOf(statement, queries.get(0)))));
             statement.execute(sql.get(4));
             statement.execute(sql.get(5));
-            assertEquals("72000", assertThrows(SQLException.class, () -> valueOf(statement, "SELECT tarn_undo(3)")).getSQLState());
+            assertEquals(
+                    "72000",
+                    assertThrows(SQLException.class, () -> valueOf(statement, "SELECT tarn_undo(3)"))
+                            .getSQLState());
         }
     }
 

@@ -42,7 +42,8 @@ public final class DemoCommand extends BaseCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "migrate|undo",
-            description = "Instead of building indexes, run a migration with a backfill and a table split, or undo a mistaken one.")
+            description =
+                    "Instead of building indexes, run a migration with a backfill and a table split, or undo a mistaken one.")
     @Nullable
     String scenario;
 
@@ -92,7 +93,8 @@ public final class DemoCommand extends BaseCommand {
                 !webConsole || (!crash && faults == null),
                 "--console cannot be combined with --crash or --sync-failures");
         require(
-                !undoes() || (!webConsole && faults == null), "undo cannot be combined with --console or --sync-failures");
+                !undoes() || (!webConsole && faults == null),
+                "undo cannot be combined with --console or --sync-failures");
         require(engine == null || List.of("lsm", "memory").contains(engine), "--engine must be lsm or memory");
         if (url != null) {
             require(url.startsWith("jdbc:tarn:"), "--url must start with jdbc:tarn:");

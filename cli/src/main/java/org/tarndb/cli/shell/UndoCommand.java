@@ -61,7 +61,8 @@ public final class UndoCommand extends BaseCommand {
     public Integer call() throws SQLException, IOException {
         require(!list || (!apply && id == null), "--list cannot be combined with --apply or an ID");
         // The results of the script's own queries would only clutter the printed script.
-        StandardStreams results = list ? streams : new StandardStreams(streams.in(), Writer.nullWriter(), streams.err());
+        StandardStreams results =
+                list ? streams : new StandardStreams(streams.in(), Writer.nullWriter(), streams.err());
         try (Output output = new Output(results, null, Format.TABLE);
                 Client client = new Client(ShellCommand.driver(database, DatabaseUrl::existing), output)) {
             if (list) {

@@ -152,7 +152,8 @@ public final class Workload implements AutoCloseable {
         RunResult result = measure(
                 OrderIndex.UNIQUE.indexName(),
                 true,
-                progress -> executeWithRetry(OrderIndex.UNIQUE.createSql(target), progress), this::verify);
+                progress -> executeWithRetry(OrderIndex.UNIQUE.createSql(target), progress),
+                this::verify);
         setUniqueIndexState(UniqueIndexState.ABSENT);
         for (OrderWriter writer : writers) {
             writer.deleteCommittedDuplicates();
@@ -200,7 +201,8 @@ public final class Workload implements AutoCloseable {
         return measure(name, operation, this::verify);
     }
 
-    RunResult measure(String name, Operation operation, Verification verification) throws SQLException, InterruptedException {
+    RunResult measure(String name, Operation operation, Verification verification)
+            throws SQLException, InterruptedException {
         return measure(name, false, operation, verification);
     }
 

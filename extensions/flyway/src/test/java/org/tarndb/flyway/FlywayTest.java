@@ -98,7 +98,8 @@ class FlywayTest {
         if (replacesFile) {
             execute("DELETE FROM flyway_schema_history WHERE version = '2'");
         }
-        flyway = configure(create, replacesFile ? "UPDATE customer SET email = lower(email)" : "").load();
+        flyway = configure(create, replacesFile ? "UPDATE customer SET email = lower(email)" : "")
+                .load();
         if (!replacesFile) {
             assertThrows(FlywayException.class, flyway::migrate);
             flyway.repair();

@@ -75,17 +75,19 @@ record UndoModel(TreeMap<Integer, Table> tables) {
 
     /** @param checked whether a constraint rejects the values that end in 7 */
     record Column(
-            String name, Type type, boolean notNull, @Nullable String defaultValue, boolean unique, boolean checked) {}
+            String name,
+            Type type,
+            boolean notNull,
+            @Nullable String defaultValue,
+            boolean unique,
+            boolean checked) {}
 
     /**
      * @param keyed whether the column {@code id} is the primary key; its values are distinct in any case
      * @param rows the values that are not null, by {@code id} and column
      */
     record Table(
-            String name,
-            boolean keyed,
-            TreeMap<Integer, Column> columns,
-            TreeMap<Integer, Map<Integer, String>> rows) {
+            String name, boolean keyed, TreeMap<Integer, Column> columns, TreeMap<Integer, Map<Integer, String>> rows) {
         Table copy(String newName) {
             Table copy = new Table(newName, keyed, new TreeMap<>(columns), new TreeMap<>());
             rows.forEach((key, row) -> copy.rows.put(key, new TreeMap<>(row)));
@@ -193,7 +195,13 @@ record UndoModel(TreeMap<Integer, Table> tables) {
                     new TreeMap<>(),
                     new TreeMap<>());
             for (int number : union(before.columns(), after.columns(), now.columns())) {
-                put(merged.columns(), number, definition(before.columns().get(number), after.columns().get(number), now.columns().get(number)));
+                put(
+                        merged.columns(),
+                        number,
+                        definition(
+                                before.columns().get(number),
+                                after.columns().get(number),
+                                now.columns().get(number)));
             }
             for (int key : union(before.rows(), now.rows())) {
                 put(merged.rows(), key, mergeRow(key, before, after, now, merged));
@@ -217,9 +225,11 @@ record UndoModel(TreeMap<Integer, Table> tables) {
                 if (oldRow == null || newRow != null) {
                     return null;
                 }
-                return build(merged, number -> before.columns().containsKey(number)
-                        ? convert(oldRow.get(number), before.column(number), merged.column(number))
-                        : merged.column(number).defaultValue());
+                return build(
+                        merged,
+                        number -> before.columns().containsKey(number)
+                                ? convert(oldRow.get(number), before.column(number), merged.column(number))
+                                : merged.column(number).defaultValue());
             }
             if (oldRow == null && newRow != null) {
                 if (after.columns().keySet().stream()
@@ -240,9 +250,12 @@ record UndoModel(TreeMap<Integer, Table> tables) {
                 }
             });
             return build(merged, number -> {
-                boolean existed = oldRow != null && newRow != null && before.columns().containsKey(number);
+                boolean existed =
+                        oldRow != null && newRow != null && before.columns().containsKey(number);
                 if (!now.columns().containsKey(number)) {
-                    return oldRow != null && existed ? oldRow.get(number) : merged.column(number).defaultValue();
+                    return oldRow != null && existed
+                            ? oldRow.get(number)
+                            : merged.column(number).defaultValue();
                 }
                 if (oldRow != null
                         && newRow != null

@@ -78,7 +78,8 @@ class UndoModelTest {
     private record World(UndoModel now, List<Migration> history) {}
 
     /** What a migration may do: commit with the result, if there is one, or fail, if there is a reason. */
-    private record Prediction(@Nullable UndoModel result, @Nullable String refusal) {}
+    private record Prediction(
+            @Nullable UndoModel result, @Nullable String refusal) {}
 
     private record Write(Statement statement, String outcome) {}
 
@@ -170,7 +171,8 @@ class UndoModelTest {
                 statements.forEach(statement -> statement.applyTo(result));
                 return new Prediction(result, null);
             };
-            List<String> script = new ArrayList<>(List.of("BEGIN", "SET LOCAL online_ddl = prefer", "SET LOCAL online_dml = on"));
+            List<String> script =
+                    new ArrayList<>(List.of("BEGIN", "SET LOCAL online_ddl = prefer", "SET LOCAL online_dml = on"));
             statements.forEach(statement -> script.add(statement.sql()));
             script.add("COMMIT");
             return () -> runScript(race, script);
@@ -196,7 +198,8 @@ class UndoModelTest {
         private static Prediction predictUndo(World world, int index) {
             Migration target = world.history().get(index);
             Merge merge = new Merge(target.before(), target.after(), world.now());
-            List<Migration> later = world.history().subList(index + 1, world.history().size());
+            List<Migration> later =
+                    world.history().subList(index + 1, world.history().size());
             for (Migration other : later) {
                 // Undos can cancel the later migrations.
                 UndoModel.require(
@@ -269,7 +272,10 @@ class UndoModelTest {
                 } else if (writerIsIdle && migrating != null && migrating.isDone()) {
                     migrating.result();
                     return;
-                } else if (writerIsIdle && hasPower && race.startedWrites < writes && random.nextInt(turnsPerWrite) == 0) {
+                } else if (writerIsIdle
+                        && hasPower
+                        && race.startedWrites < writes
+                        && random.nextInt(turnsPerWrite) == 0) {
                     Statement write = workload.write(world().now());
                     race.startedWrites++;
                     writing = instance.writing.submit(
@@ -298,7 +304,10 @@ class UndoModelTest {
                 }
                 states.forEach(candidates::add);
             }
-            List<?> expected = candidates.stream().map(world -> world.now().contents()).distinct().toList();
+            List<?> expected = candidates.stream()
+                    .map(world -> world.now().contents())
+                    .distinct()
+                    .toList();
             candidates.removeIf(world -> !world.now().contents().equals(actual));
             assertFalse(candidates.isEmpty(), () -> "found\n" + actual + "\ninstead of one of\n" + expected);
             worlds = candidates;
@@ -320,7 +329,8 @@ class UndoModelTest {
                 prediction = new Prediction(null, e.getMessage());
             }
             UndoModel result = prediction.result();
-            log.add("-- the model " + (result == null ? "refuses" : "accepts") + "; reason to refuse: " + prediction.refusal());
+            log.add("-- the model " + (result == null ? "refuses" : "accepts") + "; reason to refuse: "
+                    + prediction.refusal());
             boolean failed = race.outcome.startsWith(Client.ERROR);
             if (id == lastId) {
                 boolean unchanged = failed
@@ -346,7 +356,9 @@ class UndoModelTest {
             try {
                 String count = Integer.toString(write.statement().applyTo(changed));
                 World next = new World(changed, world.history());
-                return outcome.equals(IN_DOUBT) ? Stream.of(world, next) : Stream.of(next).filter(any -> outcome.equals(count));
+                return outcome.equals(IN_DOUBT)
+                        ? Stream.of(world, next)
+                        : Stream.of(next).filter(any -> outcome.equals(count));
             } catch (Rejected e) {
                 return Stream.of(world).filter(any -> outcome.equals(IN_DOUBT) || outcome.startsWith(Client.ERROR));
             }

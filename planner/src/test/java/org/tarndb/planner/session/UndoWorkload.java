@@ -66,7 +66,9 @@ final class UndoWorkload {
         for (int count = 1 + random.nextInt(4); statements.size() < count; ) {
             Statement statement = change(changed);
             // A transaction that only inserts a few rows is not a migration.
-            if (statement != null && !(statements.isEmpty() && statement.sql().startsWith("INSERT")) && isValid(statement, changed)) {
+            if (statement != null
+                    && !(statements.isEmpty() && statement.sql().startsWith("INSERT"))
+                    && isValid(statement, changed)) {
                 statement.applyTo(changed);
                 statements.add(statement);
             }
@@ -98,7 +100,10 @@ final class UndoWorkload {
             case 5, 6, 7 -> table.columns().size() == 1 ? null : changes.dropColumn();
             case 8 -> changes.renameColumn();
             // As in PostgreSQL, the check of a text column loses its cast.
-            case 9, 10, 11 -> column.defaultValue() != null || (column.checked() && column.type() == Type.TEXT) ? null : changes.changeType();
+            case 9, 10, 11 ->
+                column.defaultValue() != null || (column.checked() && column.type() == Type.TEXT)
+                        ? null
+                        : changes.changeType();
             case 12 -> changes.toggleNotNull();
             case 13 -> changes.changeDefault();
             case 14 -> changes.toggleUnique();
@@ -212,40 +217,78 @@ final class UndoWorkload {
             String name = "c" + ++lastNumber;
             return redefine(
                     "RENAME " + column.name() + " TO " + name,
-                    new Column(name, column.type(), column.notNull(), column.defaultValue(), column.unique(), column.checked()));
+                    new Column(
+                            name,
+                            column.type(),
+                            column.notNull(),
+                            column.defaultValue(),
+                            column.unique(),
+                            column.checked()));
         }
 
         Statement changeType() {
             Type type = pick(List.of(Type.values()));
             return alter("ALTER %1$s TYPE %2$s USING %1$s::%2$s".formatted(column.name(), type.sql), target -> {
-                target.columns().put(number, new Column(column.name(), type, column.notNull(), null, column.unique(), column.checked()));
-                target.rows().values().forEach(row -> row.computeIfPresent(number, (key, value) -> type.cast(column.type(), value)));
+                target.columns()
+                        .put(
+                                number,
+                                new Column(
+                                        column.name(),
+                                        type,
+                                        column.notNull(),
+                                        null,
+                                        column.unique(),
+                                        column.checked()));
+                target.rows()
+                        .values()
+                        .forEach(row -> row.computeIfPresent(number, (key, value) -> type.cast(column.type(), value)));
             });
         }
 
         Statement toggleNotNull() {
             return redefine(
                     "ALTER " + column.name() + (column.notNull() ? " DROP" : " SET") + " NOT NULL",
-                    new Column(column.name(), column.type(), !column.notNull(), column.defaultValue(), column.unique(), column.checked()));
+                    new Column(
+                            column.name(),
+                            column.type(),
+                            !column.notNull(),
+                            column.defaultValue(),
+                            column.unique(),
+                            column.checked()));
         }
 
         Statement changeDefault() {
             String value = column.defaultValue() != null ? null : column.type().parse("6");
             return redefine(
                     "ALTER " + column.name() + (value == null ? " DROP DEFAULT" : " SET DEFAULT " + literal(value)),
-                    new Column(column.name(), column.type(), column.notNull(), value, column.unique(), column.checked()));
+                    new Column(
+                            column.name(), column.type(), column.notNull(), value, column.unique(), column.checked()));
         }
 
         Statement toggleUnique() {
             return redefine(
-                    column.unique() ? "DROP CONSTRAINT u" + number : "ADD CONSTRAINT u" + number + " UNIQUE (" + column.name() + ")",
-                    new Column(column.name(), column.type(), column.notNull(), column.defaultValue(), !column.unique(), column.checked()));
+                    column.unique()
+                            ? "DROP CONSTRAINT u" + number
+                            : "ADD CONSTRAINT u" + number + " UNIQUE (" + column.name() + ")",
+                    new Column(
+                            column.name(),
+                            column.type(),
+                            column.notNull(),
+                            column.defaultValue(),
+                            !column.unique(),
+                            column.checked()));
         }
 
         Statement toggleCheck() {
             return redefine(
                     column.checked() ? "DROP CONSTRAINT k" + number : "ADD CONSTRAINT k" + number + " " + check(column),
-                    new Column(column.name(), column.type(), column.notNull(), column.defaultValue(), column.unique(), !column.checked()));
+                    new Column(
+                            column.name(),
+                            column.type(),
+                            column.notNull(),
+                            column.defaultValue(),
+                            column.unique(),
+                            !column.checked()));
         }
 
         Statement update() {
@@ -314,7 +357,9 @@ final class UndoWorkload {
                         name,
                         values.keySet().stream().map(column -> ", " + column).collect(joining()),
                         key,
-                        values.values().stream().map(value -> ", " + literal(value)).collect(joining()));
+                        values.values().stream()
+                                .map(value -> ", " + literal(value))
+                                .collect(joining()));
         return new Statement(sql, tableNumber, model -> {
             Table target = model.table(name);
             Map<Integer, String> row = target.defaultRow();

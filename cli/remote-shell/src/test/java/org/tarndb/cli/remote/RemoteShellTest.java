@@ -134,8 +134,11 @@ class RemoteShellTest {
         assertEquals(1, conflict.exitCode());
         assertTrue(conflict.err().contains("4711"), conflict.err());
         ShellRun.of("DELETE FROM undone WHERE id = 4711", address);
-        assertEquals("The undo is committed.\n", ShellRun.ofUndo(address, "--apply").err());
-        assertEquals("id,v\n1,one\n", ShellRun.of("TABLE undone", "--format=csv", address).out());
+        assertEquals(
+                "The undo is committed.\n", ShellRun.ofUndo(address, "--apply").err());
+        assertEquals(
+                "id,v\n1,one\n",
+                ShellRun.of("TABLE undone", "--format=csv", address).out());
     }
 
     @Test

@@ -89,7 +89,8 @@ record DataMigrations(Trial trial, Connection connection) {
         trial.report(new Measurement(name + ", backfill", "ms", backfill.seconds() * 1000));
         reportWriters(name + ", backfill", backfill);
         trial.report(new Measurement(name + ", undo", "ms", undo.seconds() * 1000));
-        trial.report(new Measurement(name + ", undo relative to backfill", "ratio", undo.seconds() / backfill.seconds()));
+        trial.report(
+                new Measurement(name + ", undo relative to backfill", "ratio", undo.seconds() / backfill.seconds()));
         reportWriters(name + ", undo", undo);
     }
 

@@ -122,7 +122,8 @@ class ComparisonTest {
                 .setOut(new PrintWriter(console))
                 .execute("--suite=" + suite, "--engine=tarn", "--rows=3000", "--seconds=0.001", "--output=" + output);
         assertEquals(0, exitCode, console::toString);
-        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| " + workload + ", slowest write | ms |"));
+        assertTrue(
+                Files.readString(output.resolve("comparison.md")).contains("| " + workload + ", slowest write | ms |"));
     }
 
     @Test
