@@ -112,6 +112,8 @@ class UndoScriptTest {
                 | (1,a1,1.5,1) (2,a2,2.5,2) (3,a3,3.5,3) (1302,m,7.0,0)
             ALTER TABLE t ADD d text; UPDATE t SET d = a | UPDATE t SET c = 0 WHERE id = 1 \
                 | INSERT INTO t VALUES (1300, 'n') | (1,a1,1.5,0) (2,a2,2.5,2) (3,a3,3.5,3) (1300,n,7.0,)
+            ALTER TABLE t ADD d int; ALTER TABLE t ALTER d SET DEFAULT 5 | INSERT INTO t VALUES (1300, 'n') | SELECT \
+                | (1,a1,1.5,1) (2,a2,2.5,2) (3,a3,3.5,3) (1300,n,7.0,)
             ALTER TABLE t ALTER b TYPE int | UPDATE t SET b = 8 WHERE id = 1 | UPDATE t SET b = 9 WHERE id = 2 \
                 | (1,a1,8.0,1) (2,a2,9.0,2) (3,a3,3.5,3)
             ALTER TABLE t ALTER id TYPE bigint, ALTER c TYPE text | UPDATE t SET c = '8' WHERE id = 1 \

@@ -190,7 +190,7 @@ class UndoModelTest {
                 if (script.startsWith("[[")) {
                     runScript(race, split(script.substring(2, script.length() - 2)));
                 } else {
-                    assertTrue(script.equals(IN_DOUBT), script);
+                    race.outcome = script;
                 }
             };
         }
@@ -198,6 +198,9 @@ class UndoModelTest {
         private static Prediction predictUndo(World world, int index) {
             Migration target = world.history().get(index);
             Merge merge = new Merge(target.before(), target.after(), world.now());
+            if (target.before().equals(target.after())) {
+                merge.doubts.add("a migration that has changed nothing needs no restore point");
+            }
             List<Migration> later =
                     world.history().subList(index + 1, world.history().size());
             for (Migration other : later) {
