@@ -76,6 +76,8 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                     + Values.differs(value, Values.of("a", column), type) + " END";
         } else if (missing != null) {
             condition += " AND " + Values.differs(value, type.literal(missing) + Values.cast(type), type);
+        } else if (sql != null) { // The older rows are null if the default was set afterward.
+            condition += " AND " + value + " IS NOT NULL";
         }
         add(
                 table,
