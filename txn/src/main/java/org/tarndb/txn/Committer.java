@@ -16,6 +16,7 @@ import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.shared.DatabaseContext;
+import org.tarndb.txn.shared.RunningMigration;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.IndexEntryMemory;
 import org.tarndb.txn.statement.RunningStatement;
@@ -35,7 +36,7 @@ final class Committer {
         this.transaction = transaction;
         this.state = transaction.state();
 
-        this.journalsOutcome = journalsOutcome;
+        this.journalsOutcome = journalsOutcome || transaction.recorded != null;
     }
 
     /** Commits, and ends the transaction even on failure. */
@@ -84,6 +85,9 @@ final class Committer {
                 awaitConfirmed(commit, own);
             }
             committed = true;
+            if (transaction.recorded != null) {
+                transaction.recorded.onCommitted();
+            }
             if (commit != null) {
                 transaction.unpin();
                 context.afterCommit(changes, before);
@@ -179,7 +183,7 @@ final class Committer {
         }
         if (!transaction.hasChanges()) {
             return journalsOutcome
-                    ? context.pipeline.prepare(state.changes(), transaction.durability(), state)
+                    ? context.pipeline.prepare(withOutcome(state.changes()), transaction.durability(), state)
                     : lastPendingRead();
         }
         if (context.pipeline.isReplicated()) {
@@ -203,7 +207,7 @@ final class Committer {
                 CommitEffects.requireStreamable(tip, state.changes().catalogChanges(), state.operations());
                 return ChangesPreparation.prepare(
                         context.pipeline,
-                        state.changes().withOperations(state.operations(), state.startId()),
+                        withOutcome(state.changes()).withOperations(state.operations(), state.startId()),
                         transaction.durability(),
                         state,
                         state.views().reads(),
@@ -216,6 +220,12 @@ final class Committer {
                 known = checked; // A job that was registered meanwhile has found a row without its fills.
             }
         }
+    }
+
+    /** Adds the outcome and the restore point of a migration. */
+    private Changes withOutcome(Changes changes) {
+        RunningMigration migration = transaction.recorded;
+        return migration == null ? changes : migration.complete(changes, state.owner());
     }
 
     /** Throws the error of a preparation unless a registration since a catalog may have caused it. */

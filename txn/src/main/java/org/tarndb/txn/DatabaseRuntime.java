@@ -230,6 +230,10 @@ final class DatabaseRuntime {
             try (Pin pin = stores.pin()) {
                 TransientObjects.dropAll(pipeline);
             }
+            context.migrations.failInterrupted();
+        }
+        if (checkpointer != null) {
+            checkpointer.setExpiry(context::enforceRetention);
         }
         jobs.resumeAll();
         startPublications();

@@ -16,6 +16,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
@@ -25,6 +26,7 @@ import org.tarndb.txn.migration.Migration;
 import org.tarndb.txn.migration.MigrationSession;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.sequence.SequenceAccess;
+import org.tarndb.txn.shared.RunningMigration;
 import org.tarndb.txn.statement.OpenedObjects;
 import org.tarndb.txn.statement.ReplacedRoutines;
 import org.tarndb.txn.statement.TransactionState;
@@ -89,12 +91,22 @@ public final class MigrationRunner {
      */
     public @Nullable Job startJob(
             String description, Cancellation cancellation, JobSettings settings, StatementBody<?> ddl) {
+        return startJob(description, cancellation, settings, null, ddl);
+    }
+
+    /** Starts a job that has an entry in the history of migrations, unless its origin is null. */
+    public @Nullable Job startJob(
+            String description,
+            Cancellation cancellation,
+            JobSettings settings,
+            MigrationEntry.@Nullable Origin origin,
+            StatementBody<?> ddl) {
         return transaction
                 .execute(
                         description,
                         cancellation,
                         scope -> Optional.ofNullable(
-                                migration().jobs().start(scope.statement(), settings, () -> ddl.run(scope))))
+                                migration().jobs().start(scope.statement(), settings, origin, () -> ddl.run(scope))))
                 .orElse(null);
     }
 
@@ -143,6 +155,10 @@ public final class MigrationRunner {
      */
     public void executeJob(StatementJob job, Cancellation cancellation, LongSupplier backfill) {
         migration().setJob(job);
+        RunningMigration recorded = state.context().migrations.ofJob(job.id());
+        if (recorded != null) {
+            transaction.setRecorded(recorded);
+        }
         job.setAbortSignal(state.abortSignal());
         if (job.request().isDdl()) { // A table with a job rejects DDL.
             state.setChanges(state.changes().with(job.completion()));
@@ -210,6 +226,12 @@ public final class MigrationRunner {
     /** Acts like {@link #cutOver}, in the middle of a statement. */
     public void cutOverToRead(Cancellation cancellation) {
         transaction.guarded(cancellation, () -> migration().cutOverToRead(cancellation));
+    }
+
+    /** Returns whether the transaction has changed a definition other than that of a temporary object. */
+    public boolean hasChangedSharedSchema() {
+        return state.changes()
+                .definesSharedObject(state.context().pipeline.tip().catalog());
     }
 
     public boolean hasChangedSchema() {

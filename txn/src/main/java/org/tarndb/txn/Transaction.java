@@ -19,6 +19,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.shared.ExportedSnapshots;
+import org.tarndb.txn.shared.RunningMigration;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
@@ -42,6 +43,10 @@ public final class Transaction {
     private final TransactionState state;
     private final StatementRunner statements;
     private @Nullable MigrationRunner migrations;
+
+    /** The migration whose outcome the commit records, or null. */
+    @Nullable
+    RunningMigration recorded;
 
     private Pin pin;
     private boolean exportsSnapshots;
@@ -85,6 +90,16 @@ public final class Transaction {
             migrations = new MigrationRunner(this);
         }
         return migrations;
+    }
+
+    public boolean isRecorded() {
+        return recorded != null;
+    }
+
+    /** Makes the commit record a migration as committed, with its restore point. The caller records any other end. */
+    public void setRecorded(RunningMigration migration) {
+        recorded = migration;
+        state.owner().resetAbandonedWaits();
     }
 
     /** Returns the ID, which is unique within the database across restarts. {@link #discloseId} may replace it. */
@@ -497,6 +512,9 @@ public final class Transaction {
     }
 
     private void undo() {
+        if (recorded != null) {
+            recorded.measureWaits(state.owner());
+        }
         state.clear();
         state.decideNotifications(false);
         removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.

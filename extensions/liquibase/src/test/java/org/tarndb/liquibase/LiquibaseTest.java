@@ -28,6 +28,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import liquibase.Liquibase;
 import liquibase.Scope;
+import liquibase.changelog.FastCheckService;
 import liquibase.command.CommandScope;
 import liquibase.database.Database;
 import liquibase.database.DatabaseFactory;
@@ -113,6 +114,28 @@ class LiquibaseTest {
     private void updateWith(Path directory, String entries) throws Exception {
         Files.writeString(directory.resolve("log.yaml"), "databaseChangeLog:\n" + entries);
         Scope.child(Scope.Attr.resourceAccessor, new DirectoryResourceAccessor(directory), () -> update("log.yaml"));
+    }
+
+    /** The steps of docs/guide/undo.md. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void undoLeavesHistoryForUserToRepair(boolean replacesChangeSet, @TempDir Path directory) throws Exception {
+        String first = "- changeSet: {id: 1, author: a, changes: [sql: {sql: CREATE TABLE t AS SELECT 1 AS n}]}\n";
+        String second = "- changeSet: {id: 2, author: a, changes: [sql: {sql: UPDATE t SET n = %s}]}\n";
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("ALTER DATABASE tarn SET online_ddl = require");
+            updateWith(directory, first + second.formatted("0"));
+            assertEquals(List.of("0"), query("TABLE t"));
+            statement.execute(query("SELECT tarn_undo()").get(0));
+            updateWith(directory, first + second.formatted("0"));
+            assertEquals(List.of("1"), query("TABLE t"));
+
+            statement.execute("DELETE FROM databasechangelog WHERE id = '2' AND author = 'a'");
+            Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache(); // As a restart does.
+            updateWith(directory, replacesChangeSet ? first + second.formatted("n + 1") : first);
+            assertEquals(List.of(replacesChangeSet ? "2" : "1"), query("TABLE t"));
+        }
     }
 
     @Test

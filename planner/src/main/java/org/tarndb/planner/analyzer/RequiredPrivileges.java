@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -70,6 +71,17 @@ public record RequiredPrivileges(
                             .map(ordinal -> ObjectAddress.column(object, ordinal)));
         }
 
+        /**
+         * Returns whether AS OF reads a dropped table whose owner's privileges the user has. With row-level security, only
+         * an administrator may read it, because its policies are gone.
+         */
+        private boolean isDroppedTableOf(Authorizer user) {
+            return earlier != null
+                    && user.catalog().object(object.id()) == null
+                    && !RowSecurity.of(object).enabled()
+                    && user.inherits(earlier.ownerOf(object));
+        }
+
         private boolean isHeldBy(Authorizer user) {
             return user.has(object, privilege) || user.has(object, privilege, columnNames());
         }
@@ -112,6 +124,9 @@ public record RequiredPrivileges(
                 Authorizer holder = required.view == null ? user : user.asOwnerOf(required.view);
                 if (suppliedNames && required.isNamed) {
                     user.requireUsage(required.object);
+                }
+                if (required.isDroppedTableOf(holder)) {
+                    continue;
                 }
                 if (!required.isHeldBy(holder)) {
                     throw Authorizer.denied(required.object);

@@ -9,6 +9,7 @@ import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
@@ -41,6 +42,12 @@ public interface MigrationHost {
 
     /** Sends a warning, even during a replay. */
     void warn(String message);
+
+    /** Adds the transaction to the history of migrations, unless it is there. */
+    void record();
+
+    /** Acts like {@link #record} for a data statement, unless that is one of many batches. */
+    void recordOverwrite(String sql);
 
     // The transaction
 
@@ -124,7 +131,7 @@ public interface MigrationHost {
     ReadView forPlanning(ReadView view);
 
     /** Runs a plan as a statement of the open transaction, and returns its update count. */
-    long run(TableModify plan, String sql, Parameters parameters);
+    long run(TableModify plan, List<AsOf> versions, String sql, Parameters parameters);
 
     /**
      * Runs {@link org.tarndb.txn.MigrationRunner#explainBackfill} in the open transaction or, if {@code alone}, in

@@ -23,6 +23,7 @@ import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.statistics.PartitionPruning;
@@ -209,7 +210,7 @@ final class StagePlanner {
             if (runs) {
                 session.openDefinitions(planned, true, caller.cancellation());
             }
-            Body body = new Body(plan, planned, prepared.sql(), parameters);
+            Body body = new Body(planned, prepared.sql(), parameters);
             TableLinks links = compilation.links();
             // The conditions may contain inlined routines, so pruning must use the plan whose definitions are locked.
             boolean isPruned = statement instanceof InPartition part
@@ -229,6 +230,15 @@ final class StagePlanner {
                     inserts && data.sources().get(0).own() != null && (links.isOrdered() || links.computesAhead());
             body.isReproducible = !links.callsChangingFunction();
             if (runs) {
+                if (!planned.asOfNodes().isEmpty()) {
+                    body.forRepairs = planForFewRows(statement, prepared, context, view);
+                    // Lookups return the rows in key order. A hash join that spills does not, which slows the writes.
+                    if (!inserts
+                            && links.references().size() == 1
+                            && Lists.allMatch(body.forRepairs.asOfNodes(), node -> node.input() instanceof KeyLookup)) {
+                        body.forAllRows = body.forRepairs;
+                    }
+                }
                 body.use = times.addStage(plan, links, repairs.values());
                 boolean hasTriggers = !triggersOf(plan).isEmpty();
                 drawnColumns.addStage(session.catalog(), plan, links, repairs.values(), hasTriggers);
@@ -239,6 +249,20 @@ final class StagePlanner {
         }
     }
 
+    /** Returns a plan that looks up the rows of earlier versions, which a repair must not scan as a whole. */
+    private PlannedStatement planForFewRows(
+            Analysis statement, HostStatement prepared, StatementContext context, ReadView view) {
+        PlanGuards guards = new PlanGuards(view, context);
+        guards.assumeFewRows();
+        PrivilegeCollector privileges = new PrivilegeCollector();
+        QueryCompilation compilation =
+                QueryPlanners.withoutFastPath(session.planner(prepared, context, privileges, guards, view));
+        compilation.breakTies();
+        TableModify plan = statement.plan(compilation);
+        return PlannedStatement.of(
+                plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants<>());
+    }
+
     /** Rejects a draw by a stage whose values would have to follow the order of rows that a repair does not see. */
     void beforeDraw() {
         blockIf(running != null && running.mustNotDraw, RepairPlanner.DEPENDS_ON_ORDER);
@@ -246,16 +270,18 @@ final class StagePlanner {
 
     /** The execution of a stage's plan, in the first round and in each repair. */
     private final class Body implements DataStatement.Body {
-        private final TableModify plan;
         private final PlannedStatement planned;
         private final String sql;
         private final Parameters parameters;
+        private PlannedStatement forAllRows;
+        private PlannedStatement forRepairs;
         private TimeUses.Use use = new TimeUses.Use();
         private boolean mustNotDraw;
         private boolean isReproducible;
 
-        Body(TableModify plan, PlannedStatement planned, String sql, Parameters parameters) {
-            this.plan = plan;
+        Body(PlannedStatement planned, String sql, Parameters parameters) {
+            this.forAllRows = planned;
+            this.forRepairs = planned;
             this.planned = planned;
             this.sql = sql;
             this.parameters = parameters;
@@ -273,11 +299,21 @@ final class StagePlanner {
 
         @Override
         public DataStatement.Counts execute() {
+            return run(forAllRows);
+        }
+
+        @Override
+        public DataStatement.Counts repair() {
+            return run(forRepairs);
+        }
+
+        private DataStatement.Counts run(PlannedStatement chosen) {
             long readBefore = session.rowsRead();
             migration.onLookup(planned.privileges().names());
             running = this;
             try {
-                long count = times.runStage(use, () -> session.run(plan, sql, parameters));
+                long count = times.runStage(
+                        use, () -> session.run((TableModify) chosen.plan(), chosen.asOfNodes(), sql, parameters));
                 return new DataStatement.Counts(
                         count, Math.max(0, session.rowsRead() - readBefore - RepairPlanner.SMALL_ROWS));
             } finally {
@@ -292,10 +328,11 @@ final class StagePlanner {
         blockIf(
                 planned.targets().size() != 1
                         || planned.written().size() != 1
-                        || !planned.asOfNodes().isEmpty()
+                        || !Lists.allMatch(
+                                planned.asOfNodes(), node -> node.point().isFixed())
                         || !planned.snapshotScans().isEmpty(),
                 "It has a data-modifying WITH query, locks rows, writes through a view's trigger,"
-                        + " or reads another version.");
+                        + " or reads a version that no CSN literal names.");
         blockIf(
                 plan.table().isPartitioned()
                         && (plan.operation() != TableModify.Operation.INSERT || plan.onConflict() != null),

@@ -12,6 +12,7 @@ import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.migration.HostStatement;
@@ -52,6 +53,20 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     @Override
     public void warn(String message) {
         session.send(new Notice(Notice.Severity.WARNING, "01000", message, null, null));
+    }
+
+    @Override
+    public void record() {
+        session.transaction()
+                .recorder()
+                .start(writing(), settings(), currentContext().cancellation());
+    }
+
+    @Override
+    public void recordOverwrite(String sql) {
+        if (!session.transaction().recorder().isBatch(sql)) {
+            record();
+        }
     }
 
     @Override
@@ -192,14 +207,13 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-    public long run(TableModify plan, String sql, Parameters parameters) {
+    public long run(TableModify plan, List<AsOf> versions, String sql, Parameters parameters) {
         long[] count = {0};
-        session.executor()
-                .runInternal(
-                        sql,
-                        currentContext().cancellation(),
-                        parameters,
-                        scope -> count[0] = plan.run(scope, currentContext()).updateCount());
+        session.executor().runInternal(sql, currentContext().cancellation(), parameters, scope -> {
+            // Workers can only read the resolved versions.
+            versions.forEach(node -> currentContext().at(node.point(), scope.view()));
+            count[0] = plan.run(scope, currentContext()).updateCount();
+        });
         return count[0];
     }
 

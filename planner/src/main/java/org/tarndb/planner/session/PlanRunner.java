@@ -113,6 +113,9 @@ record PlanRunner(
             if (statement instanceof DoBlock || statement instanceof CallProcedure) {
                 transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
             }
+            if (plan instanceof DmlPlan || (plan instanceof LockingPlan query && query.writes())) {
+                migration.beforeData(prepared.sql(), prepared.privileges());
+            }
             if (!mayBeStage(plan)) {
                 migration.beforeOrdinary(prepared, context);
             }
@@ -348,6 +351,7 @@ record PlanRunner(
             for (int attempt = 1; ; attempt++) {
                 try {
                     if (writer != null) {
+                        transaction.recorder().attach(current);
                         transaction.countEffect();
                         if (current.isReadOnlyNow()
                                 || (isImplicit && transaction.modes().becameReadOnly())) {

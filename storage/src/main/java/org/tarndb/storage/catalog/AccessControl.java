@@ -50,6 +50,14 @@ public final class AccessControl {
         return databaseOid == other.databaseOid && shared.equals(other.shared) && acls.hasSameEntries(other.acls);
     }
 
+    AddressMap<Acl> acls() {
+        return acls;
+    }
+
+    AccessControl withAcls(AddressMap<Acl> changed) {
+        return new AccessControl(shared, databaseOid, changed);
+    }
+
     public SharedCatalog shared() {
         return shared;
     }

@@ -70,6 +70,10 @@ final class JournalWorker {
         segments.setSegmentBytes(bytes);
     }
 
+    void endSegment() {
+        segments.endSegment();
+    }
+
     JournalStatistics statistics() {
         return statistics;
     }

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 
@@ -34,6 +35,11 @@ public record NamedStore(
 
     public Id id() {
         return new Id(index == null ? table.id() : index.index().id(), isWrittenKeys, columnId);
+    }
+
+    /** Returns whether the store belongs to a restore point. A compaction would end the sharing of its runs. */
+    public boolean isRetained() {
+        return isShadow && RestorePoint.owns(table);
     }
 
     /** Returns the column whose large values the store holds, or null. */

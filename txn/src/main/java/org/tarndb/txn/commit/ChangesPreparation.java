@@ -17,6 +17,7 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
@@ -367,6 +368,11 @@ public final class ChangesPreparation implements Preparation {
     @Override
     public Durability durability() {
         return durability;
+    }
+
+    @Override
+    public List<CatalogChange> catalogChanges() {
+        return changes.catalogChanges();
     }
 
     @Override

@@ -1,10 +1,12 @@
 package org.tarndb.txn.commit;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
 
@@ -49,6 +51,10 @@ public interface Preparation {
     /** Returns the changes in the {@link #record}, from which the change log is derived as in a replay. */
     default Changes changes() {
         return Changes.NONE;
+    }
+
+    default List<CatalogChange> catalogChanges() {
+        return changes().catalogChanges();
     }
 
     /** Returns the changed rows. */

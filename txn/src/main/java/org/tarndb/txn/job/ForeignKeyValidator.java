@@ -1,6 +1,7 @@
 package org.tarndb.txn.job;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -128,12 +129,16 @@ final class ForeignKeyValidator {
         return pipeline.tip().csn();
     }
 
-    /** Prepares the commit that activates the foreign key. */
-    StepOutcome activate() {
+    /** Prepares the commit that activates the foreign key, with further changes. */
+    StepOutcome activate(List<CatalogChange> outcomeChanges) {
         return CatalogCommit.prepareIf(
                 pipeline,
                 tip -> target.existsIn(tip)
-                        ? List.of(new CatalogChange.ActivateForeignKey(target.tableId(), target.keyId()))
+                        ? Stream.concat(
+                                        Stream.of(
+                                                new CatalogChange.ActivateForeignKey(target.tableId(), target.keyId())),
+                                        outcomeChanges.stream())
+                                .toList()
                         : null);
     }
 

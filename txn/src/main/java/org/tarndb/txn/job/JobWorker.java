@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
@@ -28,6 +30,7 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.shared.AbandonedObjects;
+import org.tarndb.txn.shared.RunningMigration;
 
 /**
  * The body of a job's background thread. It runs the job's steps, waits for commits, retries work that was rolled
@@ -375,6 +378,17 @@ final class JobWorker implements Runnable {
         return outcome instanceof StepOutcome.Prepared prepared && awaitActivation(prepared.commit());
     }
 
+    /** Prepares the last commit of a build, given the changes that record its outcome in the history of migrations. */
+    private StepOutcome complete(Function<List<CatalogChange>, StepOutcome> activation) {
+        RunningMigration migration = context.transactions().migrations.ofJob(job.id());
+        if (migration == null) {
+            return activation.apply(List.of());
+        }
+        try (Pin pin = context.transactions().stores.pin()) {
+            return activation.apply(List.of(migration.completeBuild()));
+        }
+    }
+
     /** Requests a checkpoint, which deletes the unused stores. */
     private void releaseStores() {
         if (job.kind() == JobKind.ALTER_TABLE && !shutdown.isCancelled()) {
@@ -413,7 +427,7 @@ final class JobWorker implements Runnable {
         }
         while (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
-            outcome = validator.activate();
+            outcome = complete(validator::activate);
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 if (awaitActivation(prepared.commit())) {
                     return true;
@@ -448,7 +462,9 @@ final class JobWorker implements Runnable {
             if (pipeline.isReplicated() && !awaitQuorum(index)) {
                 return false;
             }
-            outcome = builder.activate(index);
+            outcome = index.id() == job.id()
+                    ? complete(changes -> builder.activate(index, changes))
+                    : builder.activate(index);
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 return awaitActivation(prepared.commit());
             }
@@ -637,7 +653,23 @@ final class JobWorker implements Runnable {
         if (tooLate) {
             job.end(JobPhase.DONE, null);
         } else {
+            recordFailure(reason);
             job.end(phaseOf(reason), reason);
+        }
+    }
+
+    /** Ends the migration of a job that this node has removed. After an error, the next leader or open does so. */
+    private void recordFailure(TarnException reason) {
+        try {
+            RunningMigration migration =
+                    job.isProvisional() || !pipeline.isLeader() || job.existsIn(pipeline.confirmed())
+                            ? null
+                            : context.transactions().migrations.ofJob(job.id());
+            if (migration != null) {
+                migration.abort(reason);
+            }
+        } catch (TarnException e) {
+            reason.addSuppressed(e);
         }
     }
 

@@ -2,6 +2,7 @@ package org.tarndb.txn.lock;
 
 import com.google.errorprone.annotations.ThreadSafe;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -116,6 +117,20 @@ final class WaitGraph {
     synchronized boolean waitsFor(LockOwner waiter, LockOwner holder) {
         Wait wait = waits.get(waiter.group());
         return wait != null && !findPath(wait, holder).isEmpty();
+    }
+
+    /** Returns the start of the oldest wait for an owner, or {@code now} if there is none. */
+    synchronized Instant earliestWaitFor(LockOwner holder, Instant now) {
+        Instant earliest = now;
+        for (Wait wait : waits.values()) {
+            Instant start = wait.request().owner().waitStart();
+            if (start != null
+                    && start.isBefore(earliest)
+                    && !findPath(wait, holder).isEmpty()) {
+                earliest = start;
+            }
+        }
+        return earliest;
     }
 
     /** Returns the waits on the shortest path from {@code start} to an owner, or an empty list if there is none. */

@@ -9,6 +9,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
+import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
@@ -61,6 +62,7 @@ public final class DatabaseContext {
     public final ReleasedLocks releasedAdvisoryLocks;
 
     public final AbandonedObjects abandonedObjects = new AbandonedObjects(this);
+    public final MigrationHistory migrations = new MigrationHistory(this);
     public final NotificationQueue notifications = new NotificationQueue();
     public final ExportedSnapshots exportedSnapshots = new ExportedSnapshots();
 
@@ -134,6 +136,21 @@ public final class DatabaseContext {
         for (TableDef table : pipeline.tip().catalog().tables()) {
             if (!table.hasPrimaryKey()) {
                 lastRowIds.put(table.id(), new AtomicLong(highestRowId(table.id())));
+            }
+        }
+        // An undo pairs the rows of a restore point with the current ones by their IDs, so these must not be reused.
+        for (RestorePoint point : pipeline.tip().catalog().restorePoints()) {
+            for (RestorePoint.Table kept : point.tables()) {
+                AtomicLong last = lastRowIds.get(kept.id());
+                for (long id : List.of(kept.beforeId(), kept.afterId())) {
+                    TableDef version = (id == kept.afterId() ? point.after() : point.before()).table(kept.id());
+                    if (last != null
+                            && version != null
+                            && !version.hasPrimaryKey()
+                            && pipeline.tip().table(id) != null) {
+                        last.accumulateAndGet(highestRowId(id), Math::max);
+                    }
+                }
             }
         }
     }
@@ -245,8 +262,17 @@ public final class DatabaseContext {
         history.trim();
         retentionLimit.enforce();
         if (scheduler != null) {
-            scheduler.afterCommit(bytes);
+            scheduler.afterCommit(retentionLimit.takeReleased() ? MaintenanceScheduler.UNKNOWN_BYTES : bytes);
         }
+    }
+
+    /** Applies the limits on retained tables without a commit, and returns the time at which to do so again. */
+    public long enforceRetention() {
+        retentionLimit.enforce();
+        if (scheduler != null && retentionLimit.takeReleased()) {
+            scheduler.afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+        }
+        return retentionLimit.deadlineNanos();
     }
 
     /** See {@link MaintenanceScheduler#afterRollback}. */

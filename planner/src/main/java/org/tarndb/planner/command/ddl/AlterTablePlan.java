@@ -92,11 +92,13 @@ public final class AlterTablePlan extends DdlCommand {
                 ? jobs.start(
                         table,
                         specs.unique(unique).withOptions(session.limit(settings).toOptions()),
+                        session.origin(table),
                         session.cancellation())
                 : jobs.startForeignKey(
                         table,
                         specs.foreignKey((TableConstraint.ForeignKey) Objects.requireNonNull(builtKey()), names),
                         session.limit(settings).toOptions(),
+                        session.origin(table),
                         session.cancellation());
     }
 

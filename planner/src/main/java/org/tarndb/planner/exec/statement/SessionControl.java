@@ -19,6 +19,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
@@ -179,4 +180,7 @@ public interface SessionControl {
 
     /** Registers the action that each commit performs on a temporary table. */
     void setOnCommit(long tableId, OnCommit action);
+
+    /** Describes the statement for the history of migrations, or returns null if its table is temporary. */
+    MigrationEntry.@Nullable Origin origin(TableDef table);
 }

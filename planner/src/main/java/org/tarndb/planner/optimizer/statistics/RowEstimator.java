@@ -97,13 +97,20 @@ public final class RowEstimator {
         return keys;
     }
 
+    /** See {@link PlanGuards#assumeFewRows}. */
+    public boolean assumesFewRows() {
+        return statistics.guards().assumesFewRows();
+    }
+
     public double rows(RelNode rel) {
         if (rel instanceof Project project) {
             return rows(project.getInput());
         }
         CatalogTable table = CatalogTable.of(rel);
         if (table != null) {
-            return statistics.rows(table.table());
+            return assumesFewRows() && !table.isEarlierVersion()
+                    ? PlanGuards.MIN_COUNT
+                    : statistics.rows(table.table());
         }
         Double rows = cache.get(rel);
         if (rows == null) {
