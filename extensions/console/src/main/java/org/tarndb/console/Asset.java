@@ -21,6 +21,11 @@ record Asset(String type, byte[] content) {
             "query.js",
             "schema.js",
             "migrations.js",
+            "check.js",
+            "outcome.js",
+            "history.js",
+            "jobs.js",
+            "charts.js",
             "activity.js",
             "statements.js");
 

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.parser.OnlineStatements;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.storage.error.ErrorCode;
@@ -163,7 +162,7 @@ final class RequestHandler implements HttpHandler {
             json.writeStartObject();
             json.flush(); // Browsers limit the wait for the start of a response, but not for its end.
             try {
-                perform(action, header(exchange, "Tarn-Session"), new String(body, UTF_8), json);
+                perform(action, exchange, new String(body, UTF_8), json);
             } catch (SQLException e) {
                 writeError(e, json);
             }
@@ -171,15 +170,20 @@ final class RequestHandler implements HttpHandler {
         }
     }
 
-    private void perform(String action, String id, String sql, JsonGenerator json) throws SQLException, IOException {
+    private void perform(String action, HttpExchange exchange, String sql, JsonGenerator json) throws SQLException, IOException {
+        String id = header(exchange, "Tarn-Session");
+        String request = header(exchange, "Tarn-Request");
         switch (action) {
             case "open" -> json.writeStringField("session", sessions.open());
-            case "run" -> sessions.get(id).run(sql, json);
-            case "fetch" -> sessions.get(id).run(null, json);
-            case "cancel" -> sessions.get(id).cancel();
+            case "run" -> sessions.get(id).run(request, sql, json);
+            case "fetch" -> sessions.get(id).run(request, null, json);
+            case "cancel" -> sessions.cancel(id);
             case "ping" -> sessions.get(id);
             case "close" -> sessions.close(id);
             case "split" -> writeStatements(sql, json);
+            case "plan" -> MigrationScript.parse(sql).write(json);
+            case "migrate" -> sessions.migrate(id, MigrationScript.parse(sql));
+            case "progress" -> sessions.migration(id).write(json);
             default -> throw SqlErrors.of(ErrorCode.FEATURE_NOT_SUPPORTED, "unknown console action");
         }
     }
@@ -190,13 +194,12 @@ final class RequestHandler implements HttpHandler {
             json.writeStartObject();
             json.writeStringField("text", statement.text());
             json.writeNumberField("offset", statement.start().offset());
-            json.writeBooleanField("online", OnlineStatements.excludesTransaction(statement.text()));
             json.writeEndObject();
         }
         json.writeEndArray();
     }
 
-    private static void writeError(SQLException exception, JsonGenerator json) throws IOException {
+    static void writeError(SQLException exception, JsonGenerator json) throws IOException {
         TarnException error = SqlErrors.unwrap(exception).orElse(null);
         json.writeObjectFieldStart("error");
         json.writeStringField("state", exception.getSQLState());

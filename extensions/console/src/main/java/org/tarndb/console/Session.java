@@ -10,6 +10,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.Notifications;
@@ -40,6 +41,8 @@ final class Session {
     /** The open result, positioned on the first row that has not been sent. Guarded by {@link #running}. */
     private @Nullable ResultSet rows;
 
+    private final AtomicReference<String> lastRequest = new AtomicReference<>("");
+
     Session(Connection connection, boolean readOnly) throws SQLException {
         this.connection = connection;
         try {
@@ -55,8 +58,17 @@ final class Session {
         }
     }
 
-    /** Runs a statement, or continues the open result if {@code sql} is null, and writes the outcome as fields. */
-    void run(@Nullable String sql, JsonGenerator json) throws SQLException, IOException {
+    /**
+     * Runs a statement, or continues the open result if {@code sql} is null, and writes the outcome as fields.
+     *
+     * @param request an ID that reveals a repetition, or an empty string. A browser silently repeats a request if its
+     *     connection breaks before the response starts.
+     */
+    void run(String request, @Nullable String sql, JsonGenerator json) throws SQLException, IOException {
+        if (lastRequest.getAndSet(request).equals(request) && !request.isEmpty()) {
+            json.writeBooleanField("repeated", true);
+            return;
+        }
         if (!running.tryLock()) {
             throw SqlErrors.of(ErrorCode.OBJECT_IN_USE, "session is running another statement");
         }
@@ -71,6 +83,16 @@ final class Session {
             running.unlock();
             json.writeNumberField("millis", (seenNanos - startNanos) / 1e6);
             writeState(json);
+        }
+    }
+
+    /** Runs a migration, during which the session does not expire. */
+    void migrate(MigrationRun run, String name) {
+        running.lock();
+        try {
+            run.execute(statement, name);
+        } finally {
+            running.unlock();
         }
     }
 

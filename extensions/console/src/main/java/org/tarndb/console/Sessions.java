@@ -1,15 +1,19 @@
 package org.tarndb.console;
 
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import org.tarndb.console.TarnConsole.ConnectionSource;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
 
-/** The open sessions of a console. Only this class creates connections for requests. Thread-safe. */
+/** The open sessions of a console, and their migrations. Only this class creates connections for requests. Thread-safe. */
 final class Sessions {
     static final int LIMIT = 16;
 
@@ -17,8 +21,13 @@ final class Sessions {
     private final boolean readOnly;
     private final Semaphore available = new Semaphore(LIMIT);
     private final Map<String, Session> byId = new ConcurrentHashMap<>();
+    private final Executor threads;
 
-    Sessions(ConnectionSource source, boolean readOnly) {
+    /** The running and the latest migrations by the IDs of their sessions, oldest first. Guarded by itself. */
+    private final Map<String, MigrationRun> migrations = new LinkedHashMap<>();
+
+    Sessions(ConnectionSource source, boolean readOnly, Executor threads) {
+        this.threads = threads;
         this.source = source;
         this.readOnly = readOnly;
     }
@@ -47,6 +56,58 @@ final class Sessions {
         }
         session.keepAlive();
         return session;
+    }
+
+    /**
+     * Starts a migration, after which the session closes. A session runs at most one, so repeating the request has no
+     * effect.
+     */
+    MigrationRun migrate(String id, MigrationScript script) throws SQLException {
+        MigrationRun run = new MigrationRun(script);
+        Session session;
+        synchronized (migrations) {
+            MigrationRun earlier = migrations.get(id);
+            if (earlier != null) {
+                return earlier;
+            }
+            session = get(id);
+            if (migrations.size() >= 2 * LIMIT) {
+                migrations.values().stream().filter(MigrationRun::hasEnded).findFirst().ifPresent(migrations.values()::remove);
+            }
+            migrations.put(id, run);
+        }
+        try {
+            threads.execute(() -> {
+                try {
+                    // The whole ID would give the readers of the history access to the session.
+                    session.migrate(run, id.substring(0, 8));
+                } finally {
+                    close(id);
+                    run.end();
+                }
+            });
+        } catch (RejectedExecutionException consoleIsClosing) {
+            run.end();
+        }
+        return run;
+    }
+
+    /**
+     * Returns the migration of a session. If its request has not arrived, the session runs an empty one instead, so
+     * that a late request cannot contradict the answer.
+     */
+    MigrationRun migration(String id) throws SQLException {
+        return migrate(id, new MigrationScript(List.of(), false));
+    }
+
+    void cancel(String id) throws SQLException {
+        synchronized (migrations) {
+            MigrationRun run = migrations.get(id);
+            if (run != null) {
+                run.cancel();
+            }
+        }
+        get(id).cancel();
     }
 
     void close(String id) {

@@ -52,9 +52,9 @@ public final class TarnConsole implements AutoCloseable {
     });
 
     @SuppressWarnings("FutureReturnValueIgnored") // Shutting down the executor cancels the periodic task.
-    private TarnConsole(Connection connection, Sessions sessions, int port) throws IOException {
+    private TarnConsole(Connection connection, ConnectionSource source, int port, boolean readOnly) throws IOException {
         this.keepsDatabaseOpen = connection;
-        this.sessions = sessions;
+        this.sessions = new Sessions(source, readOnly, threads);
         RequestHandler handler = new RequestHandler(sessions);
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         server.createContext("/", handler);
@@ -92,7 +92,7 @@ public final class TarnConsole implements AutoCloseable {
             if (!connection.isWrapperFor(TransactionProbe.class)) {
                 throw SqlErrors.notSupported("a console for a driver other than Tarn's embedded driver");
             }
-            TarnConsole console = new TarnConsole(connection, new Sessions(source, readOnly), port);
+            TarnConsole console = new TarnConsole(connection, source, port, readOnly);
             started = true;
             return console;
         } catch (IOException e) {

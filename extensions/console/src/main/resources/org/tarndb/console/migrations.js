@@ -1,232 +1,171 @@
 // The Migrations page.
-import { Session, select, split } from './api.js';
+import { showLockWaits } from './activity.js';
+import { Session, TIMEOUT_MILLIS, call, literal } from './api.js';
+import { drawCharts } from './charts.js';
+import { EXPLAIN, check } from './check.js';
+import { STATUS_STYLES, showHistory } from './history.js';
+import { showJobs } from './jobs.js';
+import * as outcome from './outcome.js';
 import {
-  button, byId, clearError, count, duration, element, enable, errorBox, markError, number, onClick, shorten, sqlEditor,
+  button, byId, clearError, count, duration, element, enable, errorBox, markError, onClick, shorten, sqlEditor,
 } from './widgets.js';
 
-const EXPLAIN = 'EXPLAIN (ANALYZE false) ';
 const editor = sqlEditor('migration-editor', 'Migration', 'Paste a migration.', () => start(false));
-let session; // Set while a migration is checked or run.
-let canceled;
+let preparing; // The session and the state of a check, or of a migration that has not started.
+let run = outcome.restore(); // The latest migration.
+let shown; // The check or the migration whose statements are listed.
 
-async function start(runs) {
-  if (session) return;
-  const setSession = value => {
-    session = value;
-    ['check', 'migrate'].forEach(id => enable(byId(id), !session));
-    enable(byId('abort'), Boolean(session));
-  };
-  const verdict = text => { byId('verdict').textContent = text; };
-  const mode = byId('allow-blocking').checked ? 'prefer' : 'require';
-  setSession(new Session("SET online_ddl = require; SET online_dml = on; SET lock_timeout = '1s'"));
-  canceled = false;
-  clearError(editor);
-  verdict('checking…');
+const isBusy = () => Boolean(preparing) || (Boolean(run) && !run.ended);
+const verdict = text => { if (byId('verdict').textContent !== text) byId('verdict').textContent = text; };
+
+function updateButtons() {
+  ['check', 'migrate'].forEach(id => enable(byId(id), !isBusy()));
+  enable(byId('abort'), isBusy());
+}
+
+function list(source) {
+  shown = source;
+  verdict('');
+  byId('migration-notes').replaceChildren();
+  byId('steps').replaceChildren(...(source?.steps ?? []).map(step => element('div.step',
+    element('span.badge.method'), element('code', { title: shorten(step.text, 1000) }, shorten(step.text, 200)),
+    element('span.muted.figures'), element('span.badge.status'), element('small.muted'))));
+}
+
+function showStep(step, i) {
+  const [method, , figures, status, note] = byId('steps').children[i].children;
+  const set = (node, text) => node.textContent === text || (node.textContent = text);
+  method.className = `badge method ${step.method ?? ''}`;
+  set(method, step.method ?? '');
+  const counted = step.count >= 0 && /^(insert|update|delete|merge|copy|with|select)\b/i.test(step.text);
+  const timed = step.millis > 0 && step.status !== 'unknown';
+  set(figures, [counted && count(step.count, 'row'), timed && duration(step.millis)].filter(Boolean).join(', '));
+  status.className = `badge status ${STATUS_STYLES[step.status] ?? ''}`;
+  set(status, step.status === 'committed' && !step.fingerprint ? 'done' : step.status ?? '');
+  set(note, [step.note, ...step.notices ?? []].filter(Boolean).join('\n'));
+}
+
+/** Runs the part of an action that precedes a migration, and shows its error. */
+async function prepare(session, failure, action) {
+  if (isBusy()) return;
+  preparing = { session };
+  updateButtons();
   try {
-    const steps = await parse(editor.getValue());
-    await session.use(() => check(steps));
-    const having = method => steps.filter(step => step.method.textContent === method).length;
+    await action();
+  } catch (error) {
+    verdict(failure);
+    byId('migration-notes').append(errorBox(error));
+  }
+  preparing = undefined;
+  updateButtons();
+}
+
+/** Checks the editor's script, and optionally runs it. Every migration and every undo starts here. */
+function start(runs, repeats = false) {
+  const session = new Session("SET online_ddl = require; SET online_dml = on; SET lock_timeout = '1s'");
+  return prepare(session, runs ? 'not run' : 'not checked', async () => {
+    const script = editor.getValue();
+    const mode = byId('allow-blocking').checked ? 'prefer' : 'require';
+    clearError(editor);
+    list(undefined);
+    verdict('checking…');
+    const plan = await call('plan', '', script);
+    const { steps } = plan;
+    list(plan);
+    verdict('checking…');
+    let checked = 0;
+    await session.use(() => check(plan, session, () => preparing.canceled, step => {
+      if (step.objection) markError(editor, step.objection, step, EXPLAIN);
+      showStep(step, checked++);
+    }));
+    if (!runs && editor.getValue() !== script) return list(undefined);
+    const having = method => steps.filter(step => step.method === method).length;
     const problems = [['error', 'would fail'], ['blocking', 'would block writers'], ['unknown', 'could not be checked']]
       .filter(([method]) => having(method)).map(([method, text]) => `${count(having(method), 'statement')} ${text}`);
-    verdict(problems.join(', ') || (steps.length ? 'no statement blocks writers' : ''));
-    if (runs && steps.length && !steps.some(step => step.invalid)) {
-      verdict('running…');
-      setSession(new Session(`SET online_ddl = ${mode}; SET online_dml = on`));
-      verdict(`completed in ${duration(await session.use(() => run(steps)))}`);
+    if (!runs || !steps.length || steps.some(step => step.invalid)) {
+      return verdict(problems.join(', ') || (steps.length ? 'no statement blocks writers' : ''));
     }
-  } catch (error) {
-    verdict('stopped');
-    byId('steps').prepend(errorBox(error));
-  }
-  setSession(undefined);
+    const repetition = !repeats && await outcome.findRepetition(plan);
+    if (repetition) return refuse(repetition);
+    if (preparing.canceled) throw new Error('The migration was canceled.');
+    if (run) run.replaced = true;
+    run = await outcome.start(script, steps, mode);
+    if (preparing.canceled) outcome.cancel(run);
+    follow(run);
+  });
 }
 
-/** Splits and lists a script. Like Flyway, it uses one transaction unless the statements cannot run in one. */
-async function parse(script) {
-  const steps = await split(script);
-  steps.autoCommit = steps.every(step => step.online || /^(re)?set\s+(?!\s|local\b)/i.test(step.text));
-  if (!steps.some(step => /^(begin|start)\b/i.test(step.text)) && !steps.autoCommit) {
-    steps.implicit = true;
-    steps.push({ text: 'COMMIT', offset: script.length });
-  }
-  byId('steps').replaceChildren(...steps.map(step => element('div.step',
-    step.method = element('span.badge'), element('code', { title: shorten(step.text, 1000) }, shorten(step.text, 200)),
-    step.status = element('span.muted'), step.note = element('small.muted'))));
-  return steps;
+function refuse({ step, committed }) {
+  verdict('not run');
+  const error = new Error(`An earlier run ${committed ? 'has' : 'may have'} committed this transaction.`);
+  markError(editor, error, step);
+  const box = errorBox(Object.assign(error, {
+    detail: shorten(step.text, 200), hint: 'Remove the transaction from the script, unless you want to apply it twice.',
+  }));
+  box.append(element('div', button('Run it again', () => start(true, true))));
+  byId('migration-notes').append(box);
 }
 
-/**
- * Explains the statements in a transaction that is never committed. Those that only change the catalog and defer their
- * locks are also executed, so that later statements can refer to new tables and columns.
- */
-async function check(steps) {
-  let skipped = false;
-  let locked = false; // The check takes no locks, so EXPLAIN cannot see an earlier LOCK.
-  for (const step of steps) {
-    if (canceled) throw new Error('The check was canceled.');
-    const label = (method, note = '') => {
-      step.method.classList.add(step.method.textContent = method);
-      step.note.textContent = note;
-    };
-    const inTransaction = steps.implicit || !(step.online || steps.autoCommit);
-    if (inTransaction !== session.inTransaction) await session.run(inTransaction ? 'BEGIN' : 'ROLLBACK');
-    try {
-      const lines = (await session.select(EXPLAIN + step.text)).map(row => row['QUERY PLAN'].trim());
-      const field = name => lines.filter(line => line.startsWith(`${name}: `)).map(line => line.slice(name.length + 2));
-      const [[method], [writers], [reason]] = ['Method', 'Writers', 'Reason'].map(field);
-      const deferred = /^do not wait|^[^.]*the cut-over/.test(writers);
-      if (/^(commit|end|rollback(?![^]*\bto\b))\b/i.test(step.text)) locked = false;
-      locked ||= /^lock\b/i.test(step.text) && method === 'blocking';
-      if (/^(commit|end)\b/i.test(step.text)) label('commit', 'Catches up with the writers, and cuts over.');
-      else if (/^(begin|start|set|reset|savepoint|release|rollback)\b/i.test(step.text)) label('instant');
-      else if (!writers && !method) label('unknown', 'Whether writers wait is decided when the statement runs.');
-      else if (method === 'rejected' && step.online) label('error', reason);
-      else if (!deferred || /rejected|blocking/.test(method)) label('blocking', reason ?? `Writers ${writers}`);
-      else if (locked && method !== 'instant') label('blocking', 'Writers wait for the earlier LOCK TABLE.');
-      else label(method ?? 'online', field('Work').join('\n'));
-
-      const affectsPlans = /^(re)?set\s+(local\s+|session\s+)?(search_path|schema|online_d[dm]l|all)\b/i.test(step.text);
-      const defines = /^(create|alter|drop)\b/i.test(step.text) && method === 'instant' && deferred;
-      if (affectsPlans || (session.inTransaction && defines)) {
-        await session.run(step.text).catch(() => { skipped = true; }); // A read-only console can only explain.
-      } else {
-        skipped ||= !/^(begin|start|insert|update|delete)\b/i.test(step.text);
-      }
-    } catch (error) {
-      if (!error.state || canceled) throw error;
-      // The wrong number of values for a table has the same SQLSTATE as a syntax error.
-      step.invalid = error.state === '42601' && !(skipped && error.message.startsWith('INSERT has more'));
-      if (skipped && !step.invalid && /^(42|3F)/.test(error.state)) {
-        label('unknown', `May depend on an earlier statement: ${error.message}`);
-      } else {
-        label('error', [error.message, error.hint].filter(Boolean).join('\n'));
-        markError(editor, error, step, EXPLAIN);
-      }
-    }
-  }
+function follow(migration) {
+  let notes;
+  const report = () => {
+    updateButtons();
+    if (shown !== migration) return;
+    migration.steps.forEach(showStep);
+    verdict(outcome.summary(migration));
+    const failures = migration.steps.filter(step => step.error);
+    const unknown = migration.steps.some(step => step.status === 'unknown' && (step.fingerprint || !migration.ended));
+    const advice = unknown && (migration.ended
+      ? 'Neither the console nor the history has a record of the outcome. The page keeps asking.'
+      : 'The console is not reachable, and the migration may still be running. The page keeps asking.');
+    if (notes === (notes = JSON.stringify([advice, failures.map(step => step.error)]))) return;
+    clearError(editor);
+    failures.forEach(step => markError(editor, step.error, step));
+    byId('migration-notes').replaceChildren(
+      ...advice ? [element('p.muted', advice)] : [], ...failures.map(step => errorBox(step.error)));
+  };
+  list(migration);
+  report();
+  outcome.follow(migration, report);
 }
 
-/** Runs the statements until the first error, and returns their total time in milliseconds. */
-async function run(steps) {
-  const startMillis = performance.now();
-  for (const step of steps) {
-    if (steps.implicit && !session.inTransaction) await session.run('BEGIN');
-    if (canceled) throw new Error('The migration was canceled.');
-    const stepMillis = performance.now();
-    step.status.replaceChildren(element('progress', { 'aria-label': 'Running' }));
-    try {
-      await session.runToEnd(step.text, () => canceled);
-      step.status.textContent = duration(performance.now() - stepMillis);
-    } catch (error) {
-      step.status.textContent = 'failed';
-      markError(editor, error, step);
-      throw error;
-    }
-  }
-  if (session.inTransaction) throw new Error('The migration ends without COMMIT.');
-  return performance.now() - startMillis;
+/** Puts the script that reverses a migration into the editor, and checks it. */
+async function previewUndo(id) {
+  const session = new Session('', TIMEOUT_MILLIS);
+  let script;
+  byId('migration-editor').scrollIntoView({ block: 'center' });
+  await prepare(session, '', async () => {
+    list(undefined);
+    [{ script }] = await session.use(() => session.select(`SELECT pg_catalog.tarn_undo(${literal(id)}) AS script`));
+  });
+  if (!script) return;
+  editor.setValue(script);
+  editor.focus();
+  await start(false);
+  byId('migration-notes').prepend(element('p.muted',
+    `This script undoes migration ${id}. Nothing has changed yet. Review or edit it, and then select Run migration.`));
 }
 
 onClick(byId('check'), () => start(false));
 onClick(byId('migrate'), () => start(true));
 onClick(byId('abort'), () => {
-  canceled = true;
-  session.cancel();
-});
-addEventListener('beforeunload', event => session && event.preventDefault());
-
-const PHASE_STYLES = { DONE: 'online', FAILED: 'error', CANCELED: '', PAUSED: 'warning' };
-
-/** Creates the row of a job, which is then updated in place, so that its controls keep the focus. */
-function jobRow(job) {
-  const alter = action => new Session().use(control => control.run(`ALTER JOB ${job.target} ${action}`))
-    .then(() => byId('job-error').replaceChildren(), error => byId('job-error').replaceChildren(errorBox(error)));
-  const [phase, figures] = [element('span.badge'), element('small.muted')];
-  const progress = element('progress', { 'aria-label': 'Progress' });
-  const pause = button('Pause', () => alter(job.phase === 'PAUSED' ? 'RESUME' : 'PAUSE'));
-  const limit = element('input', { type: 'number', min: 0, step: 1000, placeholder: 'no limit' });
-  limit.value = job.max_rows_per_second;
-  limit.addEventListener('change', () => alter(`SET (max_rows_per_second = ${Number(limit.value) || 'DEFAULT'})`));
-  const controls = element('div.controls', pause, button('Cancel job', () => alter('CANCEL')),
-    element('label.end', 'Rows per second ', limit));
-  const node = element('div.job',
-    element('div', element('strong', job.name), element('span.muted', ` ${job.kind.toLowerCase()}`)),
-    phase, progress, figures, controls);
-  return Object.assign(node, {
-    update(latest) {
-      job = latest;
-      phase.textContent = job.phase.toLowerCase();
-      phase.className = `badge ${PHASE_STYLES[job.phase] ?? 'instant'}`;
-      progress.value = job.rows_done / job.rows_total || 0;
-      figures.textContent = job.error ?? [`${number(job.rows_done)} of ${count(job.rows_total, 'row')}`,
-        job.rows_per_second > 0 && `${number(job.rows_per_second)} per second`,
-        job.wait_reason && `waits for ${job.wait_reason.toLowerCase()}`].filter(Boolean).join(', ');
-      pause.textContent = job.phase === 'PAUSED' ? 'Resume' : 'Pause';
-      progress.hidden = controls.hidden = job.ended !== null;
-    },
-  });
-}
-
-const jobRows = new Map();
-
-async function showJobs() {
-  const jobs = await select(`
-    SELECT *, format('%I.%I', table_schema, name) AS target FROM information_schema.tarn_jobs
-    WHERE ended IS NULL OR id IN (SELECT id FROM information_schema.tarn_jobs ORDER BY ended DESC NULLS LAST LIMIT 4)
-    ORDER BY started`);
-  const keys = jobs.map(job => `${job.id} ${job.target}`);
-  jobRows.forEach((row, key) => keys.includes(key) || (row.remove(), jobRows.delete(key)));
-  keys.forEach((key, i) => {
-    if (!jobRows.has(key)) byId('jobs').prepend(jobRows.set(key, jobRow(jobs[i])).get(key));
-    jobRows.get(key).update(jobs[i]);
-  });
-}
-
-const CHART_SECONDS = 60;
-const samples = [[], [], [], []]; // Time, commits per second, and the mean and the longest latency.
-let previous;
-
-function chart(id, ...series) {
-  const color = name => () => getComputedStyle(document.body).getPropertyValue(`--${name}`);
-  const axis = { stroke: color('muted'), grid: { stroke: color('border'), width: 1 }, ticks: { show: false } };
-  const clock = seconds => new Date(seconds * 1000).toLocaleTimeString('en-GB');
-  const plot = new uPlot({
-    width: 400, height: 130, cursor: { drag: { x: false }, y: false },
-    scales: {
-      x: { range: (_, min, max) => [max - CHART_SECONDS, max] },
-      y: { range: (_, min, max) => [0, max * 1.2 || 1] },
-    },
-    axes: [{ ...axis, size: 24, space: 90, values: (_, ticks) => ticks.map(clock) }, axis],
-    series: [{ class: 'time' }, ...series.map(([label, name]) => ({
-      label, class: name, stroke: color(name), width: 2, points: { show: false },
-      value: (self, value, i) => number(value ?? self.data[i]?.at(-1) ?? 0),
-    }))],
-  }, [[], ...series.map(() => [])], byId(id));
-  new ResizeObserver(([{ contentRect: { width } }]) => width && plot.setSize({ width, height: 130 })).observe(byId(id));
-  return plot;
-}
-const rateChart = chart('rate', ['commits', 'accent']);
-const latencyChart = chart('latency', ['mean', 'accent'], ['longest', 'warning']);
-
-/** Adds the metrics to the charts. This continues on the other pages. */
-export function sample(metrics) {
-  const now = {
-    seconds: Date.now() / 1000, commits: metrics['transactions.commits'], nanos: metrics['transactions.time'],
-  };
-  if (now.seconds - previous?.seconds < 0.5) return; // The rate of a short interval is imprecise.
-  if (previous) {
-    const commits = now.commits - previous.commits;
-    const mean = commits ? (now.nanos - previous.nanos) / commits / 1e6 : null;
-    [now.seconds, commits / (now.seconds - previous.seconds), mean, metrics['transactions.slowest'] / 1e6 || null]
-      .forEach((value, i) => { samples[i] = [...samples[i].slice(-CHART_SECONDS), value]; });
+  if (preparing) {
+    preparing.canceled = true;
+    preparing.session.cancel();
+  } else {
+    outcome.cancel(run);
   }
-  previous = now;
-}
+});
+// A prediction applies only to the script that was checked.
+editor.on('change', () => !preparing && shown !== run && list(undefined));
+if (run) follow(run);
 
-export function refresh() {
-  rateChart.setData(samples.slice(0, 2));
-  latencyChart.setData([samples[0], ...samples.slice(2)]);
-  return showJobs();
+export async function refresh(metrics) {
+  drawCharts();
+  await showJobs();
+  await showLockWaits(byId('waits'), metrics);
+  byId('waits').parentNode.hidden = !metrics['locks.waiting'];
+  await showHistory(previewUndo);
 }
 
 export function show() {

@@ -1,5 +1,5 @@
 // The Query page.
-import { Session, split } from './api.js';
+import { Session, isSecret, split, store, stored } from './api.js';
 import {
   button, byId, card, clearError, count, duration, element, enable, errorBox, markError, number, onClick, scroller,
   shorten, size, sqlEditor, table,
@@ -23,7 +23,13 @@ async function exclusively(action) {
     byId('transaction').hidden = !session.inTransaction;
   };
   setBusy(true);
+  const startMillis = performance.now();
+  const clock = setInterval(() => {
+    byId('elapsed').textContent = `running for ${Math.round((performance.now() - startMillis) / 1000)} s`;
+  }, 1000);
   await action().catch(error => byId('results').prepend(errorBox(error)));
+  clearInterval(clock);
+  byId('elapsed').textContent = '';
   setBusy(false);
 }
 
@@ -42,6 +48,15 @@ function submit(prefix) {
       const run = () => isLast ? session.run(text) : session.runToEnd(text, () => canceled);
       const result = await (prefix ? runAndUndo(prefix + text) : run()).catch(error => {
         markError(editor, error, { text, offset: start + offset }, prefix);
+        if (error.mayHaveRun) {
+          error.message = 'The connection was lost. The statement may have run.';
+          error.hint = 'Check its effect before you repeat it. The session ends, which rolls back an open transaction.';
+        }
+        const skipped = statements.length - 1 - i;
+        if (statements.length > 1) {
+          error.statement = `Statement ${i + 1} of ${statements.length}: ${shorten(text, 100)}`
+            + (skipped ? `\nSkipped: ${count(skipped, 'later statement')}` : '');
+        }
         throw error;
       });
       byId('results').append(resultCard(prefix + text, result, isLast));
@@ -81,7 +96,8 @@ function pagedRows(result, isOpen) {
     }
   };
   const turn = rows => exclusively(() => load(first + rows + PAGE_ROWS).then(() => show(first + rows)));
-  const [previous, next] = [button('Previous', () => turn(-PAGE_ROWS)), button('Next', () => turn(PAGE_ROWS))];
+  const previous = button('Previous', () => turn(-PAGE_ROWS), true);
+  const next = button('Next', () => turn(PAGE_ROWS), true);
   const save = button('Export CSV', () => exclusively(async () => {
     await load(Infinity);
     download(result);
@@ -150,10 +166,10 @@ export function planTree(plan) {
 
 /** Adds a script to the history, unless it may contain a secret. The history ends with the tab. */
 function remember(script) {
-  const earlier = JSON.parse(sessionStorage.getItem('history')) ?? [];
-  const keep = script && script.length < 20_000 && !/password|passphrase|encrypt/i.test(script);
+  const earlier = stored('history') ?? [];
+  const keep = script && script.length < 20_000 && !isSecret(script);
   const scripts = [...new Set(keep ? [script, ...earlier] : earlier)].slice(0, 50);
-  sessionStorage.setItem('history', JSON.stringify(scripts));
+  store('history', scripts);
   byId('history').replaceChildren(...scripts.map(text => button(element('code', shorten(text, 200)), () => {
     editor.setValue(text);
     editor.focus();

@@ -1,7 +1,7 @@
 // The Statements page, which shows pg_stat_statements.
 import { Session, select } from './api.js';
 import { planTree } from './query.js';
-import { byId, card, duration, element, errorBox, number, scroller, table } from './widgets.js';
+import { byId, card, duration, element, errorBox, number, scroller, table, update } from './widgets.js';
 
 const EXPLAINABLE = /^[( ]*(select|with|values|table|insert|update|delete|merge)\b/i;
 const pane = scroller('Statements');
@@ -24,10 +24,8 @@ async function statements(condition) {
 
 export async function refresh() {
   const rows = await statements('true');
-  if (pane.contains(document.activeElement) && document.activeElement !== pane) return;
-  if (!getSelection().isCollapsed && getSelection().containsNode(pane, true)) return;
   if (!rows) {
-    pane.replaceChildren(element('p.muted', 'To collect statistics, run ',
+    update(pane, element('p.muted', 'To collect statistics, run ',
       element('code', 'CREATE EXTENSION pg_stat_statements'), '.'));
     return;
   }
@@ -38,7 +36,7 @@ export async function refresh() {
     rows.map(row => [row.query, row.role, row.calls, row.total, row.mean, row.max, row.rows, null]));
   rows.forEach(({ id, query }, i) => EXPLAINABLE.test(query) &&
     grid.tBodies[0].rows[i].lastChild.replaceChildren(element('a', { href: `#statements/${id}` }, 'Plan')));
-  pane.replaceChildren(grid);
+  update(pane, grid);
 }
 
 /** Plans a statement as its user. Planning can call that user's functions, so the transaction is read-only. */

@@ -1,0 +1,273 @@
+package org.tarndb.console;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.console.MigrationScript.Kind;
+import org.tarndb.console.MigrationScript.Step;
+import org.tarndb.jdbc.TransactionProbe;
+import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.storage.error.ErrorCode;
+
+/**
+ * One execution of a migration. It needs no request after the first, so a reload or a lost connection neither stops it
+ * nor leaves its locks held. It records only what the database has reported for each statement. Thread-safe.
+ */
+final class MigrationRun {
+    private static final int MAX_NOTICES = 1_000;
+    private static final int MAX_NOTICE_CHARS = 1_000;
+
+    private enum Status {
+        WAITING,
+        RUNNING,
+        /** The statement has succeeded, and its transaction is open. */
+        UNCOMMITTED,
+        COMMITTED,
+        ROLLED_BACK,
+        FAILED,
+        /** The statement has left the outcome to its jobs. */
+        STARTED,
+        /** The statement may have been committed, in whole or in part. */
+        UNKNOWN,
+        SKIPPED
+    }
+
+    /** The state of a statement. Guarded by the run. */
+    private static final class Progress {
+        Status status = Status.WAITING;
+        boolean undone;
+        long startNanos;
+        long endNanos;
+        long count = -1;
+        List<String> jobs = List.of();
+        final List<String> notices = new ArrayList<>();
+
+        @Nullable
+        SQLException error;
+
+        Progress copy() {
+            Progress copy = new Progress();
+            copy.status = status;
+            copy.startNanos = startNanos;
+            copy.endNanos = status == Status.RUNNING ? System.nanoTime() : endNanos;
+            copy.count = count;
+            copy.jobs = jobs;
+            copy.notices.addAll(notices);
+            copy.error = error;
+            return copy;
+        }
+    }
+
+    private final MigrationScript script;
+    private final List<Progress> steps = new ArrayList<>();
+
+    /** The statements of the open transaction that have succeeded. */
+    private final List<Progress> uncommitted = new ArrayList<>();
+
+    private int noticeCount;
+    private boolean ended;
+    private volatile boolean canceled;
+
+    MigrationRun(MigrationScript script) {
+        this.script = script;
+        script.steps().forEach(step -> steps.add(new Progress()));
+    }
+
+    /**
+     * Runs the statements until the first error. The caller must then close the connection, and call {@link #end}.
+     *
+     * @param name the end of the {@code application_name} by which the page finds a transaction in the history
+     */
+    void execute(Statement statement, String name) {
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = script.steps().get(i);
+            try {
+                if (canceled) {
+                    throw SqlErrors.of(ErrorCode.QUERY_CANCELED, "migration was canceled");
+                }
+                if (i == 0 || step.transaction() != script.steps().get(i - 1).transaction()) {
+                    statement.execute("SET application_name = 'console " + step.fingerprint() + " " + name + "-"
+                            + step.transaction() + "'");
+                }
+                if (script.implicit() && !inTransaction(statement)) {
+                    statement.execute("BEGIN");
+                }
+                execute(step, steps.get(i), statement);
+            } catch (SQLException e) {
+                synchronized (this) {
+                    steps.get(i).error = e;
+                }
+                return;
+            }
+        }
+    }
+
+    private void execute(Step step, Progress progress, Statement statement) throws SQLException {
+        Connection connection = statement.getConnection();
+        boolean mayCommit = step.kind() == Kind.COMMIT || !inTransaction(statement);
+        Map<String, String> earlierJobs = step.kind() == Kind.ONLINE ? jobs(connection) : null;
+        synchronized (this) {
+            progress.status = Status.RUNNING;
+            progress.startNanos = System.nanoTime();
+        }
+        // Only an answer of the database replaces this status, so it also covers an unchecked exception.
+        Status status = mayCommit ? Status.UNKNOWN : Status.FAILED;
+        List<String> jobs = List.of();
+        try {
+            try {
+                addResult(progress, runToEnd(statement, step.text()), statement.getWarnings());
+            } catch (SQLException e) {
+                if (!step.commitsItself() && !String.valueOf(e.getSQLState()).matches("08...|57P01")) {
+                    status = Status.FAILED;
+                } else if (earlierJobs != null && connection.isValid(0)) {
+                    jobs = newJobs(connection, earlierJobs, step);
+                }
+                throw e;
+            }
+            if (earlierJobs != null && contains(step, "nowait")) {
+                jobs = newJobs(connection, earlierJobs, step);
+            }
+            if (!jobs.isEmpty()) {
+                status = Status.STARTED;
+            } else if (step.kind() == Kind.ROLLBACK) {
+                status = Status.ROLLED_BACK;
+            } else {
+                boolean open = step.kind() != Kind.COMMIT && inTransaction(statement);
+                status = open ? Status.UNCOMMITTED : Status.COMMITTED;
+            }
+        } finally {
+            finish(step, progress, status, jobs);
+        }
+    }
+
+    private synchronized void finish(Step step, Progress progress, Status status, List<String> jobs) {
+        progress.endNanos = System.nanoTime();
+        progress.status = status;
+        progress.jobs = jobs;
+        if (status == Status.UNCOMMITTED) {
+            progress.undone = step.undone();
+            uncommitted.add(progress);
+        } else if (status != Status.FAILED) {
+            endTransaction(status);
+        }
+    }
+
+    private void endTransaction(Status outcome) {
+        uncommitted.forEach(step -> step.status = step.undone ? Status.ROLLED_BACK : outcome);
+        uncommitted.clear();
+    }
+
+    /** Returns the number of rows. A query can still fail in its last row. */
+    private long runToEnd(Statement statement, String sql) throws SQLException {
+        if (!statement.execute(sql)) {
+            return statement.getLargeUpdateCount();
+        }
+        long count = 0;
+        try (ResultSet rows = statement.getResultSet()) {
+            while (rows.next()) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private synchronized void addResult(Progress progress, long count, @Nullable SQLWarning first) {
+        progress.count = count;
+        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+            String text = String.valueOf(warning.getMessage());
+            if (++noticeCount > MAX_NOTICES) {
+                progress.notices.add("Further notices are omitted.");
+                return;
+            }
+            progress.notices.add(text.substring(0, Math.min(text.length(), MAX_NOTICE_CHARS)));
+        }
+    }
+
+    private static boolean inTransaction(Statement statement) throws SQLException {
+        return statement.getConnection().unwrap(TransactionProbe.class).inTransaction();
+    }
+
+    private static boolean contains(Step step, String word) {
+        return step.text().toLowerCase(Locale.ROOT).contains(word.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the names of the jobs' tables, by the IDs and start times of the jobs. */
+    private static Map<String, String> jobs(Connection connection) throws SQLException {
+        Map<String, String> jobs = new HashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows =
+                        statement.executeQuery("SELECT id, started, table_name FROM information_schema.tarn_jobs")) {
+            while (rows.next()) {
+                jobs.put(rows.getString(1) + " " + rows.getString(2), rows.getString(3));
+            }
+        }
+        return jobs;
+    }
+
+    /** Returns the IDs of the jobs that a statement has started. Other sessions may have started some too. */
+    private static List<String> newJobs(Connection connection, Map<String, String> earlier, Step step)
+            throws SQLException {
+        Map<String, String> jobs = jobs(connection);
+        jobs.keySet().removeAll(earlier.keySet());
+        if (jobs.values().stream().anyMatch(table -> contains(step, table))) {
+            jobs.values().removeIf(table -> !contains(step, table));
+        }
+        return jobs.keySet().stream()
+                .map(key -> key.substring(0, key.indexOf(' ')))
+                .toList();
+    }
+
+    /** Records that the connection is closed, which has rolled back its open transaction. */
+    synchronized void end() {
+        ended = true;
+        steps.stream()
+                .filter(step -> step.status == Status.WAITING)
+                .forEach(step -> step.status = Status.SKIPPED);
+        endTransaction(Status.ROLLED_BACK);
+    }
+
+    synchronized boolean hasEnded() {
+        return ended;
+    }
+
+    /** Keeps further statements from starting. */
+    void cancel() {
+        canceled = true;
+    }
+
+    void write(JsonGenerator json) throws IOException {
+        List<Progress> copies;
+        boolean hadEnded;
+        synchronized (this) { // A slow client must not delay the migration.
+            copies = steps.stream().map(Progress::copy).toList();
+            hadEnded = ended;
+        }
+        json.writeBooleanField("ended", hadEnded);
+        json.writeArrayFieldStart("steps");
+        for (Progress step : copies) {
+            json.writeStartObject();
+            json.writeStringField("status", step.status.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+            json.writeNumberField("millis", (step.endNanos - step.startNanos) / 1e6);
+            json.writeNumberField("count", step.count);
+            json.writeFieldName("notices");
+            json.writeArray(step.notices.toArray(String[]::new), 0, step.notices.size());
+            json.writeFieldName("jobs");
+            json.writeArray(step.jobs.toArray(String[]::new), 0, step.jobs.size());
+            if (step.error != null) {
+                RequestHandler.writeError(step.error, json);
+            }
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+}

@@ -1,0 +1,166 @@
+// The outcome of the migration that this tab has started. Only this file sets the status of a statement, and only to
+// what the server (see MigrationRun.java), the history or a job has reported. Every other status is "unknown".
+import { Session, call, ignore, isSecret, literal, pause, select, store, stored } from './api.js';
+import { count, duration } from './widgets.js';
+
+const PROGRESS_TIMEOUT_MILLIS = 5000;
+const PENDING = ['waiting', 'running', 'uncommitted'];
+const UNSETTLED = [...PENDING, 'unknown', 'started'];
+
+/** The fingerprints of the transactions that were or may have been committed, by their names in the history. */
+const applied = stored('applied') ?? {};
+
+const historyName = (run, step) => `console ${step.fingerprint} ${run.session.slice(0, 8)}-${step.transaction}`;
+
+/** Returns the steps of each transaction that has something to apply. */
+function transactions({ steps }) {
+  const groups = [];
+  steps.forEach(step => step.fingerprint && (groups[step.transaction] ??= []).push(step));
+  return groups.filter(Boolean);
+}
+
+function outcome(steps) {
+  const statuses = ['unknown', ...PENDING, 'started', 'failed'];
+  return statuses.find(status => steps.some(step => step.status === status))
+    ?? (steps[0].status === 'rolled back' && steps.at(-1).status === 'skipped' ? 'rolled back' : steps.at(-1).status);
+}
+
+function save(run) {
+  for (const steps of transactions(run)) {
+    const status = outcome(steps);
+    if (status === 'committed' || UNSETTLED.includes(status)) {
+      applied[historyName(run, steps[0])] = { fingerprint: steps[0].fingerprint, status };
+    } else {
+      delete applied[historyName(run, steps[0])];
+    }
+  }
+  store('applied', applied);
+  // An error or a notice can quote its statement.
+  const hide = step => isSecret(step.text) ? { ...step, text: '(hidden)', note: '', notices: [], error: undefined } : step;
+  if (!run.replaced) store('migration', { ...run, steps: run.steps.map(hide) });
+}
+
+/** Returns the latest migration of this tab from before a reload, or null. */
+export function restore() {
+  const run = stored('migration');
+  if (run) forgetPending(run);
+  return run;
+}
+
+function forgetPending(run) {
+  run.steps.filter(step => PENDING.includes(step.status)).forEach(step => { step.status = 'unknown'; });
+}
+
+/** Starts a migration. If this function throws, nothing has run. */
+export async function start(script, steps, mode) {
+  const session = await new Session(`SET online_ddl = ${mode}; SET online_dml = on`).detach();
+  const run = { session, steps: steps.map(({ objection, ...step }) => ({ ...step, status: 'waiting' })) };
+  save(run);
+  await call('migrate', session, script).catch(ignore); // The progress shows whether the request has arrived.
+  return run;
+}
+
+/** Cancels a migration as soon as the server is reachable, also after a reload. */
+export function cancel(run) {
+  run.canceled = true;
+  save(run);
+}
+
+/** Reports each change of a migration, until its outcome is known or another has replaced it. */
+export async function follow(run, report) {
+  for (let millis = 20; ; millis = Math.min(2 * millis, run.ended ? 1000 : 300)) {
+    if (!run.ended) await askServer(run);
+    for (const steps of run.ended ? transactions(run) : []) {
+      if (UNSETTLED.includes(outcome(steps))) await askDatabase(run, steps).catch(ignore);
+    }
+    save(run);
+    report();
+    if (run.replaced || (run.ended && !transactions(run).some(steps => UNSETTLED.includes(outcome(steps))))) return;
+    await pause(millis);
+  }
+}
+
+async function askServer(run) {
+  try {
+    if (run.canceled) await call('cancel', run.session, '', PROGRESS_TIMEOUT_MILLIS).catch(ignore);
+    const reply = await call('progress', run.session, '', PROGRESS_TIMEOUT_MILLIS);
+    // The reply has no steps if the request to start has been lost. The server then rejects a late one.
+    run.steps.forEach((step, i) => Object.assign(step, reply.steps[i] ?? { status: 'skipped' }));
+    run.ended = reply.ended;
+  } catch (error) {
+    forgetPending(run);
+    run.ended = error.state === '08003'; // The console has been restarted.
+  }
+}
+
+/** Looks up a transaction whose outcome the server does not know. The absence of a record proves nothing. */
+async function askDatabase(run, steps) {
+  const last = steps.at(-1);
+  const found = last.jobs?.length ? await askJobs(last.jobs) : await askHistory(historyName(run, last), last);
+  if (!found) return;
+  for (const step of steps.filter(({ status }) => UNSETTLED.includes(status))) {
+    step.status = found.outcome === 'committed' && step.undone ? 'rolled back' : found.outcome;
+    if (step.status === 'failed' && step !== last) step.status = 'rolled back';
+  }
+  last.error = found.message ? found : undefined;
+  if (found.outcome !== 'committed' && last.kind !== 'rollback' && !last.jobs?.length) {
+    // A migration stops at its first error.
+    run.steps.filter(step => step.transaction > last.transaction && step.status === 'unknown')
+      .forEach(step => { step.status = 'skipped'; });
+  }
+}
+
+async function askHistory(name, last) {
+  // One call of a routine can commit several times.
+  if (last.commitsItself) return undefined;
+  const [row] = await select(`
+    SELECT outcome, error_code AS state, error_message AS message FROM information_schema.tarn_migrations
+    WHERE application_name = ${literal(name)} ORDER BY id DESC LIMIT 1`);
+  if (row && row.outcome !== 'running') return row;
+  // The history omits a transaction that only changes a few rows, but the error of its commit has its ID.
+  const id = last.error?.hint?.match(/tarn_transaction_status\('([\d-]+)'\)/)?.[1];
+  const [status] = id ? await select(`SELECT tarn_transaction_status('${id}') AS outcome`) : [];
+  return ['committed', 'rolled back'].includes(status?.outcome) ? status : undefined;
+}
+
+async function askJobs(ids) {
+  const jobs = await select(`
+    SELECT DISTINCT ON (id) phase, ended, sql_state AS state, error AS message FROM information_schema.tarn_jobs
+    WHERE id IN (${ids.map(literal)}) ORDER BY id, started DESC`);
+  if (jobs.length < new Set(ids).size || jobs.some(job => job.ended === null)) return undefined;
+  const failed = jobs.find(job => job.phase !== 'DONE');
+  return failed ? { ...failed, outcome: 'failed', message: failed.message ?? 'job was canceled' } : { outcome: 'committed' };
+}
+
+/** Describes the outcome of a whole migration. */
+export function summary(run) {
+  const outcomes = transactions(run).map(outcome);
+  if (outcomes.includes('unknown') || (!run.ended && run.steps.some(step => step.status === 'unknown'))) {
+    return 'outcome not known yet';
+  }
+  if (!run.ended) return run.canceled ? 'canceling…' : 'running…';
+  const names = outcomes.map(name => name === 'skipped' ? 'not run' : name);
+  const distinct = [...new Set(names)];
+  if (distinct.length > 1) {
+    return distinct.map(name => `${count(names.filter(other => other === name).length, 'transaction')} ${name}`).join(', ');
+  }
+  const millis = run.steps.reduce((sum, step) => sum + step.millis, 0);
+  const timed = distinct[0] === 'committed' && run.steps.every(step => step.millis > 0 && !step.jobs.length);
+  return timed ? `committed in ${duration(millis)}` : distinct[0] ?? 'nothing to apply';
+}
+
+/**
+ * Returns the first statement that would be applied again, with the status of its earlier run, or undefined. The history
+ * adds the migrations of other tabs and nodes.
+ */
+export async function findRepetition(plan) {
+  const rows = await select(`
+    SELECT split_part(application_name, ' ', 2) AS fingerprint, outcome AS status
+    FROM information_schema.tarn_migrations
+    WHERE application_name LIKE 'console %' AND outcome IN ('running', 'committed')`)
+    .catch(error => error.state === '42501' ? [] : Promise.reject(error));
+  const earlier = new Map([...Object.values(applied), ...rows].map(row => [row.fingerprint, row.status]));
+  const step = plan.steps.find(({ fingerprint, kind, undone }) =>
+    ['online', 'other'].includes(kind) && !undone && earlier.has(fingerprint));
+  return step && { step, committed: earlier.get(step.fingerprint) === 'committed' };
+}
