@@ -1,53 +1,81 @@
-// The scenarios of BrowserTest. Usage: node browser.mjs CHROMIUM ADDRESS SCENARIO
+// The scenarios of BrowserTest. Usage: node browser.mjs CHROMIUM ADDRESS SCENARIO [SECOND_ADDRESS]
 // The database starts with a table t (id int PRIMARY KEY) that has one row.
 // Each step waits for a state, never for a time.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { chromium } from 'playwright-core';
+import { forward } from './forwarder.mjs';
 
-const [executablePath, address, scenario] = process.argv.slice(2);
+const [executablePath, address, scenario, secondAddress] = process.argv.slice(2);
 const { origin, port, hash } = new URL(address);
 const Authorization = hash.replace('#token=', 'Bearer ');
 
-async function call(action, session, body) {
-  const headers = { Origin: origin, Authorization, 'Tarn-Session': session, Connection: 'close' };
-  const reply = await (await fetch(`${origin}/api/${action}`, { method: 'POST', headers, body })).json();
-  assert.equal(reply.error, undefined);
-  return reply;
+/** Opens a session beside the page. Returns a function that runs SQL in it, and returns the first value. */
+async function connect(console = address) {
+  const url = new URL(console);
+  const call = async (action, session, body) => {
+    const headers = {
+      Origin: url.origin, Authorization: url.hash.replace('#token=', 'Bearer '), 'Tarn-Session': session,
+      Connection: 'close',
+    };
+    const reply = await (await fetch(`${url.origin}/api/${action}`, { method: 'POST', headers, body })).json();
+    assert.equal(reply.error, undefined);
+    return reply;
+  };
+  const { session } = await call('open', '');
+  return Object.assign(async text => (await call('run', session, text)).rows?.[0][0], { session });
 }
-const { session } = await call('open', '');
-/** Runs SQL in a session beside the page, and returns the first value. */
-const sql = async text => (await call('run', session, text)).rows?.[0][0];
+const sql = await connect();
+const { session } = sql;
+const until = async (query, expected, run = sql) => { while (await run(query) !== expected); };
 
 const browser = await chromium.launch({
   executablePath,
-  args: ['--disable-gpu', '--host-resolver-rules=MAP evil.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
+  args: ['--disable-gpu', '--disable-background-networking', '--disable-component-update',
+    '--host-resolver-rules=MAP evil.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
 });
 const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
 context.setDefaultTimeout(90_000);
 const page = await context.newPage();
 const problems = []; // Includes violations of the content security policy.
 page.on('pageerror', error => problems.push(error.stack));
-page.on('console', message => message.type() === 'error' && problems.push(message.text()));
-page.on('request', request => request.url().includes(origin) || problems.push(request.url()));
+let link; // The forwarder, if the scenario uses one.
+const isExpected = text => link && /^Failed to load resource: (net::ERR_|.* 401)/.test(text);
+page.on('console', message => message.type() === 'error' && !isExpected(message.text()) && problems.push(message.text()));
+page.on('request', request => request.url().includes(link?.origin ?? origin) || problems.push(request.url()));
 
 const see = (selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
 const texts = selector => page.locator(selector).allTextContents();
 const press = name => page.getByRole('button', { name, exact: true }).filter({ visible: true }).press('Enter');
 const idle = () => page.locator('#results[aria-busy=false]').waitFor({ state: 'attached' });
-const script = () => page.locator('#query-editor .CodeMirror').evaluate(node => node.CodeMirror.getValue());
+const script = (editor = 'query') => page.locator(`#${editor}-editor .CodeMirror`)
+  .evaluate(node => node.CodeMirror.getValue());
 const enter = (editor, text) =>
   page.locator(`#${editor}-editor .CodeMirror`).evaluate((node, value) => node.CodeMirror.setValue(value), text);
 
 /** Requests completions until the schema has arrived and they include a text. */
 async function complete(hasText) {
-  while (!await page.locator('.CodeMirror-hint', { hasText }).count()) await page.keyboard.press('Control+Space');
+  do await page.keyboard.press('Control+Space'); while (!await page.locator('.CodeMirror-hint', { hasText }).count());
 }
 
 async function start() {
   await page.goto(address);
   await see('#database', 'mem:');
+}
+
+async function startForwarded() {
+  link = await forward(port);
+  await page.goto(`${link.origin}/${hash}`);
+  await see('#database', /./);
+}
+
+/** Serves the second console on the page's port, and opens the address that it would print. */
+async function restart() {
+  const second = new URL(secondAddress);
+  link.disconnect();
+  link.reconnect(second.port);
+  await Promise.all([page.waitForEvent('load'), page.evaluate(token => { location.hash = token; }, second.hash)]);
 }
 
 async function open(name) {
@@ -65,8 +93,18 @@ async function migrate(text, button, verdict) {
   await enter('migration', text);
   await press(button);
   await see('#migrate[aria-disabled=false]');
-  assert.match(await page.textContent('#verdict'), verdict, await page.textContent('#steps'));
-  return texts('.step .badge');
+  assert.match(await page.textContent('#verdict'), verdict, await page.textContent('#migrations-page'));
+  return texts('.step .method');
+}
+
+const statuses = () => texts('.step .status');
+
+/** Starts a migration, and returns once the database has a lock wait. */
+async function startBlocked(text) {
+  await enter('migration', text);
+  await press('Run migration');
+  await see('.step .status', 'running');
+  await see('#waits td');
 }
 
 async function screenshots() {
@@ -77,6 +115,15 @@ async function screenshots() {
     await page.screenshot({ path: `target/screenshots/${scenario}-${colorScheme}.png`, fullPage: true });
   }
   assert.equal(backgrounds.size, 2);
+}
+
+/** Checks that the page fits each width. */
+async function widths(name = scenario) {
+  for (const width of [380, 640, 950, 1400, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth);
+    if (width !== 1280) await page.screenshot({ path: `target/screenshots/${name}-${width}.png`, fullPage: true });
+  }
 }
 
 const scenarios = {
@@ -102,6 +149,35 @@ const scenarios = {
     for (const button of [...Array(11).fill('Next'), 'Previous']) await press(button).then(idle);
     assert.equal((await texts('#results td'))[0], '1001');
     await screenshots();
+
+    await page.getByLabel('SQL', { exact: true }).focus();
+    await enter('query', '');
+    await page.keyboard.type('DROP TABLE invo');
+    await see('.CodeMirror-hint', 'invoice');
+    await page.keyboard.press('Enter');
+    assert.equal(await script(), 'DROP TABLE invo\n');
+
+    await enter('query', 'DELETE FROM t; SELECT missing');
+    await page.keyboard.press('Control+End');
+    for (const _ of 'SELECT missing') await page.keyboard.press('Shift+ArrowLeft');
+    for (const _ of [1, 2]) await page.keyboard.press('Control+Enter').then(idle);
+    assert.equal(await sql('SELECT count(*) FROM t'), '1');
+
+    await enter('query', "INSERT INTO invoice VALUES (0, repeat('x', 3000) || 'end') RETURNING remark");
+    await page.locator('#run').click();
+    await idle();
+    await page.locator('#run').dispatchEvent('click', { detail: 2 });
+    await idle();
+    assert.equal(await sql('WITH d AS (DELETE FROM invoice WHERE number = 0 RETURNING 1) SELECT count(*) FROM d'), '1');
+    await press('Show all');
+    await see('dialog[open] pre', /^x{3000}end$/);
+    await press('Close');
+
+    for (const line of ['PERFORM 1 / 0;', 'PERFORM missing;', 'IF THEN;']) {
+      await run(`SELECT 1;\nDO $$\nBEGIN\n  ${line}\nEND $$; SELECT 3`);
+      assert.equal((await texts('.error-position')).join(''), line, await page.textContent('#results'));
+      await see('#results .error', /Statement 2 of 3[^]*Skipped: 1 later statement/);
+    }
 
     // The export continues the result. Running the statement again would repeat its changes.
     await run(`UPDATE invoice SET number = number + 1 RETURNING number, NULL AS n, '' AS e, E'a,"b"\\n' AS q`);
@@ -130,6 +206,7 @@ const scenarios = {
     assert.ok(bars[0] === 1 && bars.at(-1) > 0 && bars.at(-1) < 1, String(bars));
     await run(`SELECT (SELECT count(*) FROM generate_series(g, 1) s) FROM generate_series(1, 999) g`, 'Analyze');
     await see('.plan li li', /Function Scan.*1 rowin 999 loops/);
+    await widths('plan');
     assert.equal(await sql('SELECT (SELECT count(*) FROM t) + count(*) FROM invoice'), '2501');
 
     await run('SELECT 1 / (g - 9000) FROM generate_series(1, 9000) g; DELETE FROM t');
@@ -143,6 +220,7 @@ const scenarios = {
     await sql('SELECT pg_advisory_lock(42)');
     await enter('query', 'BEGIN; DELETE FROM t; SELECT pg_advisory_lock(42); COMMIT');
     await press('Run');
+    await see('#elapsed', /running for \d+ s/);
     await open('Activity');
     await see('[aria-label="Lock waits"] td', 'advisory');
     await see('[aria-label="Sessions in a transaction"] td', 'in progress');
@@ -156,9 +234,18 @@ const scenarios = {
     await run("ROLLBACK; CREATE USER ada PASSWORD 'hunter2'");
 
     await page.reload();
+    assert.equal(await script(), '');
     await page.locator('#history button').last().press('Enter');
     assert.equal(await script(), 'SELECT * FROM invoice i ORDER BY i.number');
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /hunter2/);
+    await enter('query', 'SELECT unsent');
+    await page.reload();
+    assert.equal(await script(), 'SELECT unsent');
+
+    const [tab] = await Promise.all([
+      context.waitForEvent('page'), page.getByRole('link', { name: 'Schema' }).click({ modifiers: ['Control'] })]);
+    await tab.bringToFront();
+    await tab.locator('#tables a', { hasText: 'invoice' }).waitFor();
   },
 
   async schema() {
@@ -191,6 +278,25 @@ const scenarios = {
     await see('[aria-label=Indexes] tr', /person_boss.*WHERE \(boss > 0\)/);
     await page.getByLabel('Filter tables').fill('LOG');
     assert.deepEqual(await texts('#tables a:visible'), ['Overview', 'public.log', 'public.log_rest']);
+
+    await sql(`INSERT INTO person (id) VALUES (1); INSERT INTO log VALUES (1), (1), (1);
+      ALTER TABLE log ADD twice int GENERATED ALWAYS AS (person * 2) STORED; CREATE INDEX log_twice ON log (twice)`);
+    await page.locator('#tables a', { hasText: /log$/ }).click();
+    await see('#details h2', /partitioned table, 3 rows, [1-9]/);
+    await see('[aria-label=Columns] tr', /twice.*generated always as/);
+    await see('[aria-label=Indexes] tr', /log_twice.*active[1-9]/);
+    await widths();
+    await page.locator('[aria-label=Partitions] a', { hasText: 'log_rest' }).click();
+    await see('#details h2', /partition of public.log DEFAULT/);
+    await page.locator('.diagram a', { hasText: 'public.person' }).click();
+    await see('#details h2', 'public.person');
+
+    await sql(`CREATE SCHEMA other; CREATE TABLE other.team (t int REFERENCES t);
+      ${Array.from({ length: 100 }, (_, i) => `CREATE TABLE child${i} (t int REFERENCES t)`).join(';')}`);
+    await page.getByRole('link', { name: 'Overview' }).click();
+    await see('.diagram text', 'other.team');
+    assert.ok(await page.getAttribute('.diagram', 'height') < 1200);
+    await page.screenshot({ path: 'target/screenshots/schema-large.png' });
   },
 
   async migrations() {
@@ -221,21 +327,41 @@ const scenarios = {
 
     const blocking = 'ALTER TABLE t ADD last int; UPDATE t SET last = (SELECT max(id) FROM t)';
     assert.deepEqual(await migrate(blocking, 'Check', /1 statement would block/), ['instant', 'blocking', 'commit']);
-    await migrate(blocking, 'Run migration', /stopped/);
-    await see('#steps div.error', 'would block writers');
+    await migrate(blocking, 'Run migration', /^failed$/);
+    assert.deepEqual(await statuses(), ['rolled back', 'failed', 'skipped']);
+    await see('#migration-notes .error', 'would block writers');
     await migrate('ALTER TABLE t ADD a int;\nALTER TABEL t ADD b int', 'Run migration', /would fail/);
     assert.deepEqual(await texts('.error-position'), ['TABEL']);
     assert.equal(await columns(), '1');
 
     await migrate('SET online_ddl = off; CREATE INDEX ON t (id)', 'Check', /1 statement would block/);
-    await migrate("SET lock_timeout = '5s'; CREATE INDEX CONCURRENTLY ON t (id)", 'Run migration', /completed/);
-    await migrate('CREATE TABLE k (a int); COMMIT; INSERT INTO k VALUES (1); ROLLBACK', 'Run migration', /completed/);
-    await migrate("DO 'BEGIN ALTER TABLE k ADD b int; END'; INSERT INTO k VALUES (2, 2)", 'Run migration', /completed/);
+    await migrate("SET lock_timeout = '5s'; CREATE INDEX CONCURRENTLY ON t (id)", 'Run migration', /^committed/);
+    await migrate('CREATE TABLE k (a int); COMMIT; INSERT INTO k VALUES (1); ROLLBACK', 'Run migration',
+      /^1 transaction committed, 1 transaction rolled back$/);
+    await migrate("DO 'BEGIN ALTER TABLE k ADD b int; END'; INSERT INTO k VALUES (2, 2)", 'Run migration', /^committed/);
     assert.equal(await sql('SELECT sum(a) FROM k'), '2');
 
+    // A retry of a script does not repeat its committed transaction.
+    const two = "UPDATE k SET a = a + 1; DO 'BEGIN RAISE NOTICE ''hello''; END'; COMMIT; INSERT INTO t VALUES (1)";
+    await migrate(two, 'Run migration', /^1 transaction committed, 1 transaction failed$/);
+    assert.deepEqual(await statuses(), ['committed', 'committed', 'committed', 'failed', 'skipped']);
+    await see('.step', /UPDATE k.*1 row, /);
+    await see('.step small', 'hello');
+    await migrate(two, 'Run migration', /^not run$/);
+    assert.equal(await sql('SELECT sum(a) FROM k'), '3');
+    await press('Run it again');
+    await see('#verdict', '1 transaction committed');
+    assert.equal(await sql('SELECT sum(a) FROM k'), '4');
+
+    await migrate('BEGIN; CREATE INDEX ON t (id)', 'Check', /^not checked$/);
+    await see('#migration-notes .error', 'without COMMIT');
+    await migrate('CREATE INDEX ON t (id)', 'Check', /no statement blocks/);
+    await enter('migration', 'LOCK TABLE t');
+    assert.deepEqual([await page.textContent('#verdict'), await texts('.step')], ['', []]);
+
     await page.getByLabel('Allow blocking statements').press('Space');
-    await migrate(blocking, 'Run migration', /completed/);
-    await migrate(online, 'Run migration', /completed/);
+    await migrate(blocking, 'Run migration', /^committed/);
+    await migrate(online, 'Run migration', /^committed/);
     assert.equal(await sql('SELECT sum(twice - last) FROM t'), '5000');
 
     const latest = label => page.locator('.u-series', { hasText: label }).locator('.u-value').textContent();
@@ -243,6 +369,123 @@ const scenarios = {
       while (!/[1-9]/.test(await latest(label))) await sql('UPDATE t SET last = last + 1 WHERE id < 100');
     }
     await screenshots();
+  },
+
+  /** A reload or a lost connection at each step. Each migration adds 1 to n. */
+  async interruptions() {
+    await sql('ALTER TABLE t ADD n int DEFAULT 0; CREATE TABLE log (n int)');
+    const writer = await connect();
+    await startForwarded();
+    let columns = 0;
+    let applied = 0;
+    const migration = (gate = '') => `ALTER TABLE t ADD c${columns++} int; ${gate} UPDATE t SET n = n + 1`;
+    const expect = async verdict => {
+      await see('#migrate[aria-disabled=false]');
+      await see('#verdict', verdict);
+      if (verdict.test('committed')) applied++;
+      assert.equal(await sql('SELECT n FROM t'), String(applied));
+    };
+
+    // After a brief loss, the browser may repeat the request.
+    for (const brief of [true, false]) {
+      await Promise.all([link.lose('reply', /INSERT INTO log/, brief), run('INSERT INTO log VALUES (1)')]);
+      await see('#results .error', 'may have run');
+      link.reconnect();
+      assert.equal(await sql('WITH d AS (DELETE FROM log RETURNING 1) SELECT count(*) FROM d'), '1');
+    }
+    await Promise.all([link.lose('reply', /DELETE FROM t/), run('BEGIN; DELETE FROM t')]);
+    await see('body.stale #problem');
+    link.reconnect();
+    await sql('SELECT FROM t FOR UPDATE');
+
+    await open('Migrations');
+    for (const [part, pattern, meanwhile, verdict] of [
+      ['reply', /api\/plan/, /^not run/, /^not run/],
+      ['reply', /EXPLAIN.*UPDATE/, /^not run/, /^not run/],
+      ['request', /api\/migrate/, /not known/, /^not run/],
+      ['reply', /api\/migrate/, /not known/, /^committed/],
+      ['reply', /api\/progress/, /not known/, /^committed/]]) {
+      await enter('migration', migration());
+      await Promise.all([link.lose(part, pattern), press('Run migration')]);
+      await see('#verdict', meanwhile);
+      link.reconnect();
+      await expect(verdict);
+    }
+    await press('Run migration');
+    await see('#migration-notes .error', 'has committed');
+
+    const reload = async () => {
+      const before = await script('migration');
+      await page.reload();
+      assert.equal(await script('migration'), before);
+    };
+    const disconnect = async () => {
+      link.disconnect();
+      await see('#verdict', 'not known');
+      assert.equal(await page.getAttribute('#migrate', 'aria-disabled'), 'true');
+    };
+    // The first gate stops a statement, and the second the commit.
+    for (const [gate, hold, release] of [
+      ['SELECT pg_advisory_xact_lock(1);', 'SELECT pg_advisory_lock(1)', 'SELECT pg_advisory_unlock(1)'],
+      ['', 'BEGIN; INSERT INTO t (id) VALUES (2)', 'ROLLBACK']]) {
+      await writer(hold);
+      await startBlocked(migration(gate));
+      await reload();
+      await see('#verdict', 'running');
+      await disconnect();
+      await writer(release);
+      await until('SELECT n FROM t', String(applied + 1));
+      assert.match(await page.textContent('#verdict'), /not known/);
+      link.reconnect();
+      await expect(/^committed/);
+      await reload();
+      await see('#verdict', /^committed/);
+
+      await writer(hold);
+      await startBlocked(migration(gate));
+      await disconnect();
+      await press('Cancel');
+      link.reconnect();
+      await expect(/^failed$/);
+      await writer(release);
+    }
+
+    // A restarted console knows nothing, so the outcome comes from the history.
+    await writer("SET application_name = 'billing'; BEGIN; INSERT INTO t (id) VALUES (2)");
+    await startBlocked(migration());
+    await restart();
+    await see('#migration-notes', 'has a record');
+    assert.match(await page.textContent('#verdict'), /not known/);
+    await see('#waits td', /tarn, billing, process \d+, idle/);
+    await widths();
+    await page.locator('#waits button').click();
+    await press('End session');
+    await expect(/^committed/);
+  },
+
+  async undo() {
+    await sql("ALTER TABLE t ADD name text DEFAULT 'one'; INSERT INTO t VALUES (2, 'two')");
+    const names = () => sql("SELECT string_agg(name, ' ' ORDER BY id) FROM t");
+    await start();
+    await open('Migrations');
+    await migrate('ALTER TABLE t ADD n int; INSERT INTO t VALUES (1)', 'Run migration', /^failed$/);
+    await migrate("ALTER TABLE t ADD n int; UPDATE t SET name = '<img src=x>'", 'Run migration', /^committed/);
+    await see('.migration:first-child', /^committed.*<img src=x>.*writers waited.*restore point until/s);
+    assert.equal(await page.locator('img').count(), 1, 'only the logo');
+    await see('.migration:nth-child(2)', /^(failed|rolled back)/);
+    assert.equal(await page.locator('.migration button:visible').count(), 1);
+    await sql("UPDATE t SET name = 'later' WHERE id = 2");
+
+    await page.locator('.migration:first-child button').click();
+    await see('#migration-notes', 'Nothing has changed yet');
+    assert.equal(await names(), '<img src=x> later');
+    await widths();
+    const edited = (await script('migration')).replace(/COMMIT;\s*$/, "CREATE TABLE edited (); COMMIT;");
+    await migrate(edited, 'Run migration', /^committed/);
+    assert.equal(await names(), 'one later');
+    await sql('TABLE edited');
+    await see('.migration:first-child', /^committed.*CREATE TABLE edited/s);
+    assert.equal(await page.locator('.migration').count(), 3);
   },
 
   async jobs() {
@@ -260,19 +503,37 @@ const scenarios = {
     await screenshots();
     await press('Resume');
     await see('.job .badge', 'scanning');
-    await page.getByLabel('Rows per second').fill('1000000');
+    await see('.job', 'index on public.t');
+    const limit = page.getByLabel('Rows per second');
+    const shows = value => page.waitForFunction(text => document.querySelector('.job input').value === text, value);
+    await sql('ALTER JOB first SET (max_rows_per_second = 50)');
+    await shows('50');
+    await limit.press('ArrowDown');
+    await until('SELECT max_rows_per_second FROM information_schema.tarn_jobs', '49');
+    await limit.fill('99999999999');
+    await page.keyboard.press('Enter');
+    await see('#job-error .error');
+    await shows('49');
+    await limit.fill('1000000');
     await page.keyboard.press('Enter');
     await see('.job .badge', 'done');
-    await see('#verdict', 'completed');
+    await see('#verdict', 'committed');
 
     for (const [name, button] of [['second', 'Cancel job'], ['third', 'Cancel']]) {
       await build(name);
       await press(button);
-      await see('#steps div.error', '57014');
+      await see('#migration-notes .error', '57014');
       await see('.job', new RegExp(`${name}.*canceled`));
     }
     assert.equal(await sql("SELECT string_agg(indexname, ' ' ORDER BY indexname) FROM pg_indexes WHERE tablename = 't'"),
       'first t_pkey');
+
+    await enter('migration', 'CREATE UNIQUE INDEX fourth ON t ((id / 2)) WITH (max_rows_per_second = 1) ONLINE NOWAIT');
+    await press('Run migration');
+    await see('#verdict', /^started$/);
+    await sql('ALTER JOB fourth SET (max_rows_per_second = DEFAULT)');
+    await see('#verdict', /^failed$/);
+    await see('#migration-notes .error', '23505');
   },
 
   /** Every name and value tries to inject both markup and SQL. */
@@ -372,6 +633,37 @@ const scenarios = {
     await screenshots();
   },
 
+  /** ConsoleTest runs this on the leader a. The second console belongs to the follower b. */
+  async failover() {
+    const [onB, writer] = [await connect(secondAddress), await connect()];
+    const migration = 'ALTER TABLE t ADD IF NOT EXISTS c int; UPDATE t SET n = n + 1';
+    const leads = run => until('SELECT pg_is_in_recovery()::text', 'false', run);
+    await startForwarded();
+    await open('Migrations');
+    await writer('BEGIN; INSERT INTO t VALUES (2)');
+    await startBlocked(migration);
+    await sql("SELECT tarn_cluster_transfer('b')");
+    await leads(onB);
+    await see('#verdict', /^failed$/);
+    await see('#read-only');
+    await migrate(migration, 'Run migration', /^failed$/);
+    await see('#migration-notes .error', '25006');
+    assert.equal(await onB('SELECT n FROM t'), '0');
+
+    await restart();
+    await migrate(migration, 'Run migration', /^committed/);
+
+    // A new tab on the follower knows the migration only from the history.
+    await page.evaluate(() => sessionStorage.clear());
+    link = undefined;
+    await page.goto(address);
+    await open('Migrations');
+    await see('.migration:first-child', /^committed/);
+    await migrate(migration, 'Run migration', /^not run$/);
+    await see('#migration-notes .error', 'has committed');
+    assert.equal(await sql('SELECT n FROM t'), '1');
+  },
+
   async statements() {
     await start();
     await open('Statements');
@@ -389,13 +681,16 @@ const scenarios = {
   },
 
   async readOnly() {
-    await start();
+    await startForwarded();
     await see('#read-only');
     await run('DELETE FROM t');
     await see('#results .error', '25006');
     await open('Migrations');
-    assert.deepEqual(await migrate('CREATE INDEX ON t (id)', 'Run migration', /stopped/), ['online', 'commit']);
-    await see('#steps div.error', '25006');
+    assert.deepEqual(await migrate('CREATE INDEX ON t (id)', 'Run migration', /^failed$/), ['online', 'commit']);
+    await see('#migration-notes .error', '25006');
+    await restart();
+    await see('#database', 'other-database');
+    assert.ok(await page.isHidden('#read-only'));
   },
 };
 

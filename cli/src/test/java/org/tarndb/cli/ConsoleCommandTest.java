@@ -38,6 +38,16 @@ class ConsoleCommandTest {
     }
 
     @Test
+    void copiesToAllowedLocation() throws Exception {
+        Path database = directory.resolve("db");
+        DriverManager.getConnection("jdbc:tarn:" + database).close();
+        Path exports = Files.createDirectory(directory.resolve("exports"));
+        String copy = "COPY (SELECT 1) TO '" + exports.resolve("one") + "'";
+        run(copy, "console", "--allowed-locations=" + exports, database.toString());
+        assertEquals("1\n", Files.readString(exports.resolve("one")));
+    }
+
+    @Test
     void doesNotCreateDatabase() throws Exception {
         Path missing = directory.resolve("missing");
         assertEquals(

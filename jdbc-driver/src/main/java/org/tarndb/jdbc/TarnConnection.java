@@ -76,6 +76,9 @@ final class TarnConnection
 
     private final AtomicBoolean closed = new AtomicBoolean();
 
+    /** Whether another session has terminated this one, which the next thread to find it unused must close. */
+    private volatile boolean terminated;
+
     private final Object optionsLock = new Object();
 
     @GuardedBy("optionsLock")
@@ -96,6 +99,18 @@ final class TarnConnection
         for (String message : session.startupWarnings()) {
             warnings.add(message, GENERAL_WARNING);
         }
+        session.setOwner(new Session.Owner() {
+            @Override
+            public boolean isIdle() {
+                return !lock.isLocked();
+            }
+
+            @Override
+            public void terminate() {
+                terminated = true;
+                releaseIfTerminated();
+            }
+        });
     }
 
     // Session access for statements and result sets
@@ -122,6 +137,19 @@ final class TarnConnection
 
     void unlockSession() {
         lock.unlock();
+        releaseIfTerminated();
+    }
+
+    /** Never waits for the session lock, because two sessions may terminate each other. */
+    private void releaseIfTerminated() {
+        if (terminated && !lock.isHeldByCurrentThread() && lock.tryLock()) {
+            try {
+                closed.set(true);
+                session.close();
+            } finally {
+                lock.unlock();
+            }
+        }
     }
 
     /** Arranges for a result set to close with the open transaction, if there is one. Requires the session lock. */

@@ -162,7 +162,8 @@ public final class Verifier {
                 if (!result.getString("status").equals("OK")) {
                     problems.add("CHECK TABLE failed for " + object + ": " + result.getString("status"));
                 }
-                if (object.contains(Migration.PRICE_CHECK)) {
+                // The table comes first. A user of the console may have added indexes and constraints.
+                if (objects > 0 && indexes.stream().noneMatch(index -> object.contains(index.indexName()))) {
                     continue;
                 }
                 objects++;

@@ -130,6 +130,14 @@ class VerifierTest {
     }
 
     @Test
+    void acceptsIndexesAndConstraintsOfUser() throws Exception {
+        target.execute("""
+                CREATE INDEX ON tarn_demo.orders (o_totalprice) WHERE o_orderkey < 100;
+                ALTER TABLE tarn_demo.orders ADD CHECK (o_orderkey > 0)""");
+        assertEquals(List.of(), verify().problems());
+    }
+
+    @Test
     void detectsMissingIndex() throws Exception {
         target.execute("DROP INDEX tarn_demo.orders_reference");
         assertProblems("orders_reference is not used", "CHECK TABLE checked 5 objects, expected 6");

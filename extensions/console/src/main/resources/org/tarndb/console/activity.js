@@ -1,6 +1,6 @@
 // The Activity page.
-import { select } from './api.js';
-import { byId, card, element, number, report, scroller, size } from './widgets.js';
+import { Session, select } from './api.js';
+import { button, byId, card, element, errorBox, number, report, scroller, size, update } from './widgets.js';
 
 const TILES = [
   ['Sessions', 'sessions', number], ['Open transactions', 'transactions.active', number],
@@ -8,14 +8,22 @@ const TILES = [
   ['Active jobs', 'jobs.active', number], ['Transaction memory', 'memory.transactions', size],
   ['Journal', 'journal.size', size], ['Slot backlog', 'slots.retained', size]];
 
+const WHO = "concat_ws(', ', user_name, nullif(application_name, ''), 'process ' || pid)";
+const STATE = "CASE WHEN state = 'IN PROGRESS' AND is_idle = 'YES' THEN 'idle' ELSE lower(state) END";
+
+// A column named "End" has the process ID of a session that the user can end.
 const REPORTS = {
   'Sessions in a transaction': `
-    SELECT transaction_id AS "Transaction", lower(state) AS "State", age_micros AS "Age:micros",
-      changed_rows AS "Changes:number", left(statement, 300) AS "Statement"
+    SELECT transaction_id AS "Transaction", ${WHO} AS "Session", ${STATE} AS "State", age_micros AS "Age:micros",
+      changed_rows AS "Changes:number", left(statement, 300) AS "Statement", pid AS "End"
     FROM information_schema.tarn_transactions ORDER BY age_micros DESC`,
   'Lock waits': `
-    SELECT object AS "Object", mode AS "Mode", left(owner, 300) AS "Waiting", waits_for AS "Blocked by"
-    FROM information_schema.tarn_locks WHERE is_granted = 'NO'`,
+    SELECT object AS "Object", mode AS "Mode", left(owner, 300) AS "Waiting",
+      concat_ws(', ', blocker, nullif(${WHO}, ''), ${STATE}) AS "Blocked by",
+      coalesce(pid::text, substring(blocker FROM '^session ([0-9]+)$')) AS "End"
+    FROM (SELECT object, mode, owner, unnest(string_to_array(waits_for, ', ')) AS blocker
+        FROM information_schema.tarn_locks WHERE is_granted = 'NO') l
+      LEFT JOIN information_schema.tarn_transactions ON transaction_id = blocker`,
   'Network sessions': `
     SELECT pid AS "Process", usename AS "User", client_addr AS "Client", state AS "State",
       left(query, 300) AS "Statement"
@@ -42,13 +50,39 @@ const REPORTS = {
 const panes = Object.keys(REPORTS).map(title => [title, scroller(title)]);
 byId('activity-page').append(...panes.map(([title, pane]) => card(title, pane)));
 
+/** Ends a session after a confirmation. */
+function end(pid) {
+  const dialog = byId('end');
+  const confirm = button('End session', async () => {
+    try {
+      const [{ ended }] = await new Session()
+        .use(session => session.select(`SELECT pg_catalog.pg_terminate_backend(${Number(pid)}) AS ended`));
+      if (!/^t/.test(ended)) throw new Error('The session has already ended, or belongs to the database itself.');
+      dialog.close();
+    } catch (error) {
+      dialog.append(errorBox(error));
+    }
+  });
+  dialog.replaceChildren(element('h2', `End process ${pid}?`),
+    element('p', 'Its connection closes, and its open transaction is rolled back.'),
+    element('div.bar', button('Keep it', () => dialog.close()), confirm));
+  document.activeElement.blur(); // The focus would return to the row, and keep it from being updated.
+  dialog.showModal();
+}
+
+async function showReport(title, pane, metrics) {
+  // The view of the locks has a row for each locked row, so it is read only if necessary.
+  const rows = title === 'Lock waits' && !metrics['locks.waiting'] ? [] : await select(`${REPORTS[title]} LIMIT 100`);
+  const grid = report(rows);
+  rows.forEach((row, i) => row.End && grid.tBodies[0].rows[i].lastChild.replaceChildren(
+    Object.assign(button('End…', () => end(row.End)), { className: 'small', ariaLabel: `End process ${row.End}` })));
+  update(pane, grid);
+}
+
+export const showLockWaits = (pane, metrics) => showReport('Lock waits', pane, metrics);
+
 export async function refresh(metrics) {
   byId('tiles').replaceChildren(...TILES.filter(([, name]) => name in metrics).map(([label, name, format]) =>
     element('div.card', element('dt.muted', label), element('dd', format(metrics[name])))));
-  for (const [title, pane] of panes) {
-    // The view of the locks has a row for each locked row, so it is read only if necessary.
-    const rows = title === 'Lock waits' && !metrics['locks.waiting'] ? [] : await select(`${REPORTS[title]} LIMIT 100`);
-    const selecting = !getSelection().isCollapsed && getSelection().containsNode(pane, true);
-    if (!selecting) pane.replaceChildren(report(rows));
-  }
+  for (const [title, pane] of panes) await showReport(title, pane, metrics);
 }

@@ -116,6 +116,18 @@ public interface Session extends AutoCloseable {
      */
     void awaitNotificationListener();
 
+    /** The embedded connection that uses a session, as other sessions see it. Thread-safe and non-blocking. */
+    interface Owner {
+        /** Returns whether no thread is using the session. */
+        boolean isIdle();
+
+        /** Closes the stopped session as soon as no thread is using it. */
+        void terminate();
+    }
+
+    /** Lets monitoring report the state of an embedded connection, and an administrator terminate it. */
+    void setOwner(Owner owner);
+
     /** Sets the listener for the notices and warnings that pass {@code client_min_messages}. */
     void setNoticeListener(Consumer<Notice> listener);
 

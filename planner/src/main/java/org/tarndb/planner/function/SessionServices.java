@@ -157,6 +157,11 @@ public interface SessionServices {
         return List.of();
     }
 
+    /** Returns the sessions of this database by their process IDs. */
+    default Map<Long, SessionSummary> sessions() {
+        return Map.of();
+    }
+
     /** Returns the server's open databases by their OIDs. */
     default Map<Long, Database> openDatabases() {
         return Map.of();

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
+import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.JobListener;
@@ -83,6 +85,7 @@ public final class DefaultSession implements Session {
 
     private final SqlEngine engine;
     private int processId;
+    private volatile @Nullable Owner owner;
     private final FunctionServices services = new FunctionServices(this);
     private final Portals portals;
     private final NamedStatements statements;
@@ -399,6 +402,25 @@ public final class DefaultSession implements Session {
     @Override
     public void setNoticeListener(Consumer<Notice> listener) {
         notices = listener;
+    }
+
+    @Override
+    public void setOwner(Owner owner) {
+        this.owner = owner;
+    }
+
+    /** Describes this session, given its network connection if it has one. Thread-safe. */
+    SessionSummary summarize(@Nullable ClientConnection connection) {
+        Owner embedded = owner;
+        String user = identity.authenticatedName();
+        if (embedded == null) {
+            boolean isIdle = connection != null && connection.activity().state().startsWith("idle");
+            return new SessionSummary(user, settings.applicationName(), isIdle, null);
+        }
+        return new SessionSummary(user, settings.applicationName(), embedded.isIdle(), reason -> {
+            stop(reason);
+            embedded.terminate();
+        });
     }
 
     @Override

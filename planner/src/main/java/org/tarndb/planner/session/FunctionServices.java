@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.api.SlotSession;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.planner.function.LargeObjects;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionSequences;
@@ -138,6 +139,11 @@ class FunctionServices implements SessionServices {
     @Override
     public Collection<ClientConnection> connections() {
         return session.engine().server().connections.values();
+    }
+
+    @Override
+    public Map<Long, SessionSummary> sessions() {
+        return session.engine().summarizeSessions();
     }
 
     @Override

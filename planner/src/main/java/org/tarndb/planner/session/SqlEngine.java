@@ -15,6 +15,9 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.SessionSummary;
+import java.util.HashMap;
+import java.util.Map;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
@@ -284,6 +287,16 @@ public final class SqlEngine implements AutoCloseable {
 
     StatementTimer timer() {
         return timer;
+    }
+
+    Map<Long, SessionSummary> summarizeSessions() {
+        Map<Long, SessionSummary> summaries = new HashMap<>();
+        for (DefaultSession session : sessions) {
+            if (session.job() == null) {
+                summaries.put((long) session.processId(), session.summarize(shared.connections.get(session.processId())));
+            }
+        }
+        return summaries;
     }
 
     void removeSession(DefaultSession session) {

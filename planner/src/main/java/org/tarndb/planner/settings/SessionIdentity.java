@@ -28,7 +28,7 @@ public final class SessionIdentity {
      */
     private boolean builtIn;
 
-    private UserDef authenticated = UserDef.BUILT_IN;
+    private volatile UserDef authenticated = UserDef.BUILT_IN;
     private UserDef sessionUser = UserDef.BUILT_IN;
     private @Nullable UserDef role;
 
@@ -126,6 +126,11 @@ public final class SessionIdentity {
             sessionUser = new Authorizer(catalog(), authenticated.id()).isAdministrator() ? user : authenticated;
         }
         refresh();
+    }
+
+    /** Returns the name with which the session has logged in. Thread-safe. */
+    public String authenticatedName() {
+        return authenticated.name();
     }
 
     public UserDef sessionUser() {

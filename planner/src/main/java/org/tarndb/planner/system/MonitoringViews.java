@@ -30,6 +30,8 @@ import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseStatus;
 import org.tarndb.txn.LockStatus;
+import org.tarndb.txn.SessionLocks;
+import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.txn.TransactionInfo;
 import org.tarndb.txn.backup.Archiver;
 import org.tarndb.txn.backup.Backups;
@@ -62,7 +64,9 @@ final class MonitoringViews {
             long ageNanos,
             long rows,
             @Nullable TransactionInfo running,
-            @Nullable String waitsFor) {}
+            @Nullable String waitsFor,
+            @Nullable Long processId,
+            @Nullable SessionSummary session) {}
 
     private record Node(
             NodeStatus status,
@@ -114,7 +118,7 @@ final class MonitoringViews {
     }
 
     private ViewBuilder<?> transactions() {
-        return monitor("tarn_transactions", MonitoringViews::listTransactions)
+        return view("tarn_transactions", scan -> Stream.ofNullable(database).flatMap(db -> listTransactions(db, scan.services().sessions())))
                 .text("transaction_id", t -> t.id.toString())
                 .text("state", ListedTransaction::state)
                 .text("isolation", optional(ListedTransaction::running, info -> displayName(info.isolation())))
@@ -123,10 +127,14 @@ final class MonitoringViews {
                 .text("statement", optional(ListedTransaction::running, info -> nullIfEmpty(info.statement())))
                 .bigint("changed_rows", ListedTransaction::rows)
                 .bigint("snapshot_csn", optional(ListedTransaction::running, TransactionInfo::snapshotCsn))
-                .text("waits_for", ListedTransaction::waitsFor);
+                .text("waits_for", ListedTransaction::waitsFor)
+                .bigint("pid", ListedTransaction::processId)
+                .text("user_name", optional(ListedTransaction::session, SessionSummary::user))
+                .text("application_name", optional(ListedTransaction::session, SessionSummary::applicationName))
+                .yesNo("is_idle", t -> t.session != null && t.session.isIdle());
     }
 
-    private static Stream<ListedTransaction> listTransactions(Database database) {
+    private static Stream<ListedTransaction> listTransactions(Database database, Map<Long, SessionSummary> sessions) {
         Map<LockOwner, String> waits = new HashMap<>();
         for (LockStatus lock : database.lockStatuses()) {
             if (!lock.granted()) {
@@ -138,8 +146,9 @@ final class MonitoringViews {
             String waitsFor = info.awaitedCsn() != null
                     ? "CSN " + info.awaitedCsn()
                     : waits.get(info.owner().group());
+            Long processId = SessionLocks.sessionOf(info.owner());
             all.add(new ListedTransaction(
-                    info.id(), displayName(info.state()), info.ageNanos(), info.changedRows(), info, waitsFor));
+                    info.id(), displayName(info.state()), info.ageNanos(), info.changedRows(), info, waitsFor, processId, processId == null ? null : sessions.get(processId)));
         }
         for (LimboEntry entry : database.limbo()) {
             if (entry.transaction() != null) {
@@ -149,7 +158,7 @@ final class MonitoringViews {
                         entry.ageNanos(),
                         entry.rows(),
                         null,
-                        displayName(entry.waitReason())));
+                        displayName(entry.waitReason()), null, null));
             }
         }
         return all.stream();

@@ -3,6 +3,10 @@ package org.tarndb.cli.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.jdbc.TarnDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -36,14 +40,32 @@ class ConsoleTest {
             }
             assertEquals("08007", assertThrows(SQLException.class, a::commit).getSQLState());
             try (TarnConsole console = TarnConsole.start(() -> DriverManager.getConnection(url), 0, false)) {
-                ExternalPrograms.run(
-                        "node",
-                        "../../extensions/console/src/test/node/browser.mjs",
-                        ExternalPrograms.command("chromium").get(0),
-                        console.address().toString(),
-                        "cluster");
+                browse(console.address().toString(), "cluster");
             }
         }
+    }
+
+    @Test
+    void reportsMigrationAcrossChangeOfLeader(@TempDir Path directory) throws Exception {
+        String peers = ";peers=a=127.0.0.1:" + ExternalPrograms.freePort() + ",b=127.0.0.1:" + ExternalPrograms.freePort();
+        String urlA = "jdbc:tarn:" + directory.resolve("a") + peers + ";node=a;election_timeout=3600s";
+        String urlB = "jdbc:tarn:" + directory.resolve("b") + peers + ";node=b";
+        try (Connection a = DriverManager.getConnection(urlA);
+                Connection b = DriverManager.getConnection(urlB);
+                TarnConsole consoleA = TarnConsole.start(new TarnDataSource(urlA));
+                TarnConsole consoleB = TarnConsole.start(new TarnDataSource(urlB))) {
+            while (!succeeds(a, "CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0) ON CONFLICT DO NOTHING")) {
+                succeeds(b, "SELECT tarn_cluster_transfer('a')");
+            }
+            browse(consoleA.address().toString(), "failover", consoleB.address().toString());
+        }
+    }
+
+    private static void browse(String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                "../../extensions/console/src/test/node/browser.mjs", ExternalPrograms.command("chromium").get(0)));
+        command.addAll(List.of(arguments));
+        ExternalPrograms.run("node", command.toArray(String[]::new));
     }
 
     /** Returns false if a statement fails because the node does not lead, or has no quorum yet. */

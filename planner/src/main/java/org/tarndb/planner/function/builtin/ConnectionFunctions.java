@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
@@ -63,14 +64,14 @@ final class ConnectionFunctions implements FunctionLibrary {
                 .volatileResult();
         d.scalar(
                         "pg_terminate_backend(pid integer, timeout bigint = 0) -> boolean",
-                        "Closes a network connection. The timeout must be 0.",
+                        "Closes a connection. The timeout must be 0.",
                         a -> {
                             if (!a.value(1).equals(0L)) {
                                 throw new TarnException(
                                         ErrorCode.FEATURE_NOT_SUPPORTED,
                                         "pg_terminate_backend with a timeout is not supported");
                             }
-                            return signal(a, ConnectionFunctions::terminate);
+                            return signal(a, connection -> connection.terminate(terminated())) || terminateEmbedded(a);
                         })
                 .volatileResult();
         d.scalar(
@@ -155,9 +156,26 @@ final class ConnectionFunctions implements FunctionLibrary {
                 .toList();
     }
 
-    private static void terminate(ClientConnection connection) {
-        connection.terminate(
-                new TarnException(ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command"));
+    private static TarnException terminated() {
+        return new TarnException(ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command");
+    }
+
+    /** Embedded connections are the application's own, so only an administrator who may write can end them. */
+    private static boolean terminateEmbedded(Arguments a) {
+        SessionServices services = SystemFunctions.services(a);
+        SessionSummary session = services.sessions().get((Long) a.value(0));
+        Consumer<TarnException> terminator = session == null ? null : session.terminator();
+        if (terminator == null) {
+            return false;
+        }
+        services.authorizer().requireAdministrator("terminate an embedded connection");
+        if ("on".equals(services.setting("transaction_read_only"))) {
+            throw new TarnException(
+                    ErrorCode.READ_ONLY_TRANSACTION, "cannot terminate an embedded connection in a read-only transaction");
+        }
+        terminator.accept(terminated());
+        a.context().cancellation().throwIfCancelled();
+        return true;
     }
 
     private static boolean signal(Arguments a, Consumer<ClientConnection> action) {
