@@ -1,5 +1,5 @@
 /**
- * The web console. The server only delivers the pages and runs SQL for them. The pages, which are resources of this
+ * The web console. The server delivers the pages, and runs statements and migrations for them. The pages, which are resources of this
  * package, read everything that they show from the system views.
  */
 @NullMarked
