@@ -50,7 +50,10 @@ class TerminationTest {
     }
 
     private String describeBlocker() throws SQLException {
-        return run(admin, "SELECT concat_ws(' ', user_name, application_name, is_idle) FROM information_schema.tarn_transactions WHERE pid = " + pid);
+        return run(
+                admin,
+                "SELECT concat_ws(' ', user_name, application_name, is_idle) FROM information_schema.tarn_transactions WHERE pid = "
+                        + pid);
     }
 
     private void assertReleased() throws SQLException {

@@ -230,9 +230,7 @@ final class MigrationRun {
     /** Records that the connection is closed, which has rolled back its open transaction. */
     synchronized void end() {
         ended = true;
-        steps.stream()
-                .filter(step -> step.status == Status.WAITING)
-                .forEach(step -> step.status = Status.SKIPPED);
+        steps.stream().filter(step -> step.status == Status.WAITING).forEach(step -> step.status = Status.SKIPPED);
         endTransaction(Status.ROLLED_BACK);
     }
 
@@ -256,7 +254,8 @@ final class MigrationRun {
         json.writeArrayFieldStart("steps");
         for (Progress step : copies) {
             json.writeStartObject();
-            json.writeStringField("status", step.status.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+            json.writeStringField(
+                    "status", step.status.name().toLowerCase(Locale.ROOT).replace('_', ' '));
             json.writeNumberField("millis", (step.endNanos - step.startNanos) / 1e6);
             json.writeNumberField("count", step.count);
             json.writeFieldName("notices");

@@ -10,18 +10,18 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
-import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.statement.CallProcedure;
-import org.tarndb.parser.ast.statement.DoBlock;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.parser.OnlineStatements;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
@@ -66,7 +66,13 @@ record MigrationScript(List<Step> steps, boolean implicit) {
      * @param commitsItself whether its routine may commit, if it runs in auto-commit mode
      */
     record Step(
-            String text, int offset, Kind kind, int transaction, String fingerprint, boolean undone, boolean commitsItself) {}
+            String text,
+            int offset,
+            Kind kind,
+            int transaction,
+            String fingerprint,
+            boolean undone,
+            boolean commitsItself) {}
 
     /** @throws SQLException if the script would leave a transaction open */
     static MigrationScript parse(String script) throws SQLException {
@@ -111,9 +117,16 @@ record MigrationScript(List<Step> steps, boolean implicit) {
         List<Step> steps = new ArrayList<>();
         for (Parsed step : transaction) {
             boolean commitsItself = step.statement() instanceof CallProcedure
-                    || (step.statement() instanceof DoBlock && COMMIT_OR_CALL.matcher(step.text()).find());
+                    || (step.statement() instanceof DoBlock
+                            && COMMIT_OR_CALL.matcher(step.text()).find());
             steps.add(new Step(
-                    step.text(), step.offset(), step.kind(), number, fingerprint, undone.get(steps.size()), commitsItself));
+                    step.text(),
+                    step.offset(),
+                    step.kind(),
+                    number,
+                    fingerprint,
+                    undone.get(steps.size()),
+                    commitsItself));
         }
         return steps;
     }
@@ -140,9 +153,17 @@ record MigrationScript(List<Step> steps, boolean implicit) {
                 undone.set(start, name == null ? end + 1 : end);
                 Collections.fill(savepoints.subList(start, end), "");
             } else if (step.statement() instanceof ReleaseSavepoint release) {
-                Collections.fill(savepoints.subList(Math.max(0, savepoints.lastIndexOf(release.name().text())), end), "");
+                Collections.fill(
+                        savepoints.subList(
+                                Math.max(
+                                        0, savepoints.lastIndexOf(release.name().text())),
+                                end),
+                        "");
             }
-            savepoints.add(step.statement() instanceof Savepoint savepoint ? savepoint.name().text() : "");
+            savepoints.add(
+                    step.statement() instanceof Savepoint savepoint
+                            ? savepoint.name().text()
+                            : "");
         }
         return undone;
     }

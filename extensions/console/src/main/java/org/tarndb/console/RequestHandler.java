@@ -170,7 +170,8 @@ final class RequestHandler implements HttpHandler {
         }
     }
 
-    private void perform(String action, HttpExchange exchange, String sql, JsonGenerator json) throws SQLException, IOException {
+    private void perform(String action, HttpExchange exchange, String sql, JsonGenerator json)
+            throws SQLException, IOException {
         String id = header(exchange, "Tarn-Session");
         String request = header(exchange, "Tarn-Request");
         switch (action) {

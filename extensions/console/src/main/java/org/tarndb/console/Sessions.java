@@ -72,7 +72,10 @@ final class Sessions {
             }
             session = get(id);
             if (migrations.size() >= 2 * LIMIT) {
-                migrations.values().stream().filter(MigrationRun::hasEnded).findFirst().ifPresent(migrations.values()::remove);
+                migrations.values().stream()
+                        .filter(MigrationRun::hasEnded)
+                        .findFirst()
+                        .ifPresent(migrations.values()::remove);
             }
             migrations.put(id, run);
         }

@@ -11,7 +11,17 @@ import org.tarndb.storage.testkit.ExternalPrograms;
 class BrowserTest extends ConsoleFixture {
     @ParameterizedTest
     @ValueSource(
-            strings = {"query", "schema", "migrations", "interruptions", "undo", "jobs", "statements", "hostileNames", "hostileSite", "readOnly"
+            strings = {
+                "query",
+                "schema",
+                "migrations",
+                "interruptions",
+                "undo",
+                "jobs",
+                "statements",
+                "hostileNames",
+                "hostileSite",
+                "readOnly"
             })
     void passes(String scenario) throws Exception {
         restart("", scenario.equals("readOnly"));
@@ -20,7 +30,12 @@ class BrowserTest extends ConsoleFixture {
         String secondUrl = scenario.equals("readOnly") ? "jdbc:tarn:mem:other-database;keep_open=false" : url;
         try (TarnConsole second = TarnConsole.start(new TarnDataSource(secondUrl))) {
             ExternalPrograms.run(
-                    "node", "src/test/node/browser.mjs", chromium, console.address().toString(), scenario, second.address().toString());
+                    "node",
+                    "src/test/node/browser.mjs",
+                    chromium,
+                    console.address().toString(),
+                    scenario,
+                    second.address().toString());
         }
     }
 }

@@ -110,7 +110,9 @@ class MigrationRunTest extends ConsoleFixture {
         List<String> headers = headers(open());
         headers.add("Tarn-Request: 1");
         send("POST /api/run", headers, "UPDATE t SET id = id + 1");
-        assertTrue(send("POST /api/run", headers, "UPDATE t SET id = id + 1").body().contains("repeated"));
+        assertTrue(send("POST /api/run", headers, "UPDATE t SET id = id + 1")
+                .body()
+                .contains("repeated"));
         assertEquals("2", sql(IDS));
     }
 }

@@ -11,4 +11,7 @@ import org.tarndb.storage.error.TarnException;
  * @param terminator the action that ends an embedded connection, or null for any other session
  */
 public record SessionSummary(
-        String user, String applicationName, boolean isIdle, @Nullable Consumer<TarnException> terminator) {}
+        String user,
+        String applicationName,
+        boolean isIdle,
+        @Nullable Consumer<TarnException> terminator) {}

@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,8 +17,6 @@ import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionSummary;
-import java.util.HashMap;
-import java.util.Map;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
@@ -293,7 +292,8 @@ public final class SqlEngine implements AutoCloseable {
         Map<Long, SessionSummary> summaries = new HashMap<>();
         for (DefaultSession session : sessions) {
             if (session.job() == null) {
-                summaries.put((long) session.processId(), session.summarize(shared.connections.get(session.processId())));
+                summaries.put(
+                        (long) session.processId(), session.summarize(shared.connections.get(session.processId())));
             }
         }
         return summaries;

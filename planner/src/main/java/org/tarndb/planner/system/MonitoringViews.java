@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -31,7 +32,6 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseStatus;
 import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.SessionLocks;
-import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.txn.TransactionInfo;
 import org.tarndb.txn.backup.Archiver;
 import org.tarndb.txn.backup.Backups;
@@ -118,7 +118,11 @@ final class MonitoringViews {
     }
 
     private ViewBuilder<?> transactions() {
-        return view("tarn_transactions", scan -> Stream.ofNullable(database).flatMap(db -> listTransactions(db, scan.services().sessions())))
+        return view(
+                        "tarn_transactions",
+                        scan -> Stream.ofNullable(database)
+                                .flatMap(db ->
+                                        listTransactions(db, scan.services().sessions())))
                 .text("transaction_id", t -> t.id.toString())
                 .text("state", ListedTransaction::state)
                 .text("isolation", optional(ListedTransaction::running, info -> displayName(info.isolation())))
@@ -148,7 +152,14 @@ final class MonitoringViews {
                     : waits.get(info.owner().group());
             Long processId = SessionLocks.sessionOf(info.owner());
             all.add(new ListedTransaction(
-                    info.id(), displayName(info.state()), info.ageNanos(), info.changedRows(), info, waitsFor, processId, processId == null ? null : sessions.get(processId)));
+                    info.id(),
+                    displayName(info.state()),
+                    info.ageNanos(),
+                    info.changedRows(),
+                    info,
+                    waitsFor,
+                    processId,
+                    processId == null ? null : sessions.get(processId)));
         }
         for (LimboEntry entry : database.limbo()) {
             if (entry.transaction() != null) {
@@ -158,7 +169,9 @@ final class MonitoringViews {
                         entry.ageNanos(),
                         entry.rows(),
                         null,
-                        displayName(entry.waitReason()), null, null));
+                        displayName(entry.waitReason()),
+                        null,
+                        null));
             }
         }
         return all.stream();

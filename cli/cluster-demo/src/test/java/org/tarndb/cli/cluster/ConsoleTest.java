@@ -4,18 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import org.tarndb.jdbc.TarnDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.console.TarnConsole;
+import org.tarndb.jdbc.TarnDataSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 
 /** Opens the web console on a cluster in headless Chromium. It saves screenshots in {@code target}. */
@@ -47,14 +47,17 @@ class ConsoleTest {
 
     @Test
     void reportsMigrationAcrossChangeOfLeader(@TempDir Path directory) throws Exception {
-        String peers = ";peers=a=127.0.0.1:" + ExternalPrograms.freePort() + ",b=127.0.0.1:" + ExternalPrograms.freePort();
+        String peers =
+                ";peers=a=127.0.0.1:" + ExternalPrograms.freePort() + ",b=127.0.0.1:" + ExternalPrograms.freePort();
         String urlA = "jdbc:tarn:" + directory.resolve("a") + peers + ";node=a;election_timeout=3600s";
         String urlB = "jdbc:tarn:" + directory.resolve("b") + peers + ";node=b";
         try (Connection a = DriverManager.getConnection(urlA);
                 Connection b = DriverManager.getConnection(urlB);
                 TarnConsole consoleA = TarnConsole.start(new TarnDataSource(urlA));
                 TarnConsole consoleB = TarnConsole.start(new TarnDataSource(urlB))) {
-            while (!succeeds(a, "CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0) ON CONFLICT DO NOTHING")) {
+            while (!succeeds(
+                    a,
+                    "CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0) ON CONFLICT DO NOTHING")) {
                 succeeds(b, "SELECT tarn_cluster_transfer('a')");
             }
             browse(consoleA.address().toString(), "failover", consoleB.address().toString());
@@ -63,7 +66,8 @@ class ConsoleTest {
 
     private static void browse(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                "../../extensions/console/src/test/node/browser.mjs", ExternalPrograms.command("chromium").get(0)));
+                "../../extensions/console/src/test/node/browser.mjs",
+                ExternalPrograms.command("chromium").get(0)));
         command.addAll(List.of(arguments));
         ExternalPrograms.run("node", command.toArray(String[]::new));
     }

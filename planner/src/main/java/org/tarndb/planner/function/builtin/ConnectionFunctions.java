@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ClientConnection;
-import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
@@ -171,7 +171,8 @@ final class ConnectionFunctions implements FunctionLibrary {
         services.authorizer().requireAdministrator("terminate an embedded connection");
         if ("on".equals(services.setting("transaction_read_only"))) {
             throw new TarnException(
-                    ErrorCode.READ_ONLY_TRANSACTION, "cannot terminate an embedded connection in a read-only transaction");
+                    ErrorCode.READ_ONLY_TRANSACTION,
+                    "cannot terminate an embedded connection in a read-only transaction");
         }
         terminator.accept(terminated());
         a.context().cancellation().throwIfCancelled();
