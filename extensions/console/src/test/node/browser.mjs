@@ -36,7 +36,7 @@ const browser = await chromium.launch({
     '--host-resolver-rules=MAP evil.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
 });
 const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-context.setDefaultTimeout(90_000);
+context.setDefaultTimeout(Number(process.env.TARN_BROWSER_TIMEOUT_MILLIS ?? 90_000));
 const page = await context.newPage();
 const problems = []; // Includes violations of the content security policy.
 page.on('pageerror', error => problems.push(error.stack));
@@ -268,7 +268,7 @@ const scenarios = {
     assert.doesNotMatch(await page.innerHTML('.diagram'), /NaN|undefined/);
     await screenshots();
     for (const name of ['log', 'log_rest', 'nothing', 'everyone', 'stored', 'person']) {
-      await page.getByRole('link', { name: `public.${name}`, exact: true }).press('Enter');
+      await page.locator('#tables').getByRole('link', { name: `public.${name}`, exact: true }).press('Enter');
       await see('#details pre', new RegExp(`(TABLE|VIEW) public\\.${name}\\b`));
       await page.goBack();
       await see('#tables [aria-current=true]', 'Overview');
