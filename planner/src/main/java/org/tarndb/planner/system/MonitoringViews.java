@@ -109,7 +109,8 @@ final class MonitoringViews {
                 limbo(),
                 cluster(),
                 database(),
-                indexProgress(),
+                MigrationsView.create(database),
+indexProgress(),
                 ActivityView.create());
     }
 
