@@ -388,12 +388,12 @@ const scenarios = {
 
     // After a brief loss, the browser may repeat the request.
     for (const brief of [true, false]) {
-      await Promise.all([link.lose('reply', /INSERT INTO log/, brief), run('INSERT INTO log VALUES (1)')]);
+      await Promise.all([link.lose('reply', /api\/run.*INSERT/s, brief), run('INSERT INTO log VALUES (1)')]);
       await see('#results .error', 'may have run');
       link.reconnect();
       assert.equal(await sql('WITH d AS (DELETE FROM log RETURNING 1) SELECT count(*) FROM d'), '1');
     }
-    await Promise.all([link.lose('reply', /DELETE FROM t/), run('BEGIN; DELETE FROM t')]);
+    await Promise.all([link.lose('reply', /api\/run.*DELETE/s), run('BEGIN; DELETE FROM t')]);
     await see('body.stale #problem');
     link.reconnect();
     await sql('SELECT FROM t FOR UPDATE');

@@ -2,16 +2,13 @@ package org.tarndb.console;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.console.MigrationScript.Kind;
 import org.tarndb.console.MigrationScript.Step;
@@ -35,7 +32,7 @@ final class MigrationRun {
         COMMITTED,
         ROLLED_BACK,
         FAILED,
-        /** The statement has left the outcome to its jobs. */
+        /** The statement has left the outcome to its job. */
         STARTED,
         /** The statement may have been committed, in whole or in part. */
         UNKNOWN,
@@ -49,7 +46,6 @@ final class MigrationRun {
         long startNanos;
         long endNanos;
         long count = -1;
-        List<String> jobs = List.of();
         final List<String> notices = new ArrayList<>();
 
         @Nullable
@@ -61,7 +57,6 @@ final class MigrationRun {
             copy.startNanos = startNanos;
             copy.endNanos = status == Status.RUNNING ? System.nanoTime() : endNanos;
             copy.count = count;
-            copy.jobs = jobs;
             copy.notices.addAll(notices);
             copy.error = error;
             return copy;
@@ -113,31 +108,16 @@ final class MigrationRun {
     }
 
     private void execute(Step step, Progress progress, Statement statement) throws SQLException {
-        Connection connection = statement.getConnection();
         boolean mayCommit = step.kind() == Kind.COMMIT || !inTransaction(statement);
-        Map<String, String> earlierJobs = step.kind() == Kind.ONLINE ? jobs(connection) : null;
         synchronized (this) {
             progress.status = Status.RUNNING;
             progress.startNanos = System.nanoTime();
         }
         // Only an answer of the database replaces this status, so it also covers an unchecked exception.
         Status status = mayCommit ? Status.UNKNOWN : Status.FAILED;
-        List<String> jobs = List.of();
         try {
-            try {
-                addResult(progress, runToEnd(statement, step.text()), statement.getWarnings());
-            } catch (SQLException e) {
-                if (!step.commitsItself() && !String.valueOf(e.getSQLState()).matches("08...|57P01")) {
-                    status = Status.FAILED;
-                } else if (earlierJobs != null && connection.isValid(0)) {
-                    jobs = newJobs(connection, earlierJobs, step);
-                }
-                throw e;
-            }
-            if (earlierJobs != null && contains(step, "nowait")) {
-                jobs = newJobs(connection, earlierJobs, step);
-            }
-            if (!jobs.isEmpty()) {
+            addResult(progress, runToEnd(statement, step.text()), statement.getWarnings());
+            if (step.kind() == Kind.NOWAIT) {
                 status = Status.STARTED;
             } else if (step.kind() == Kind.ROLLBACK) {
                 status = Status.ROLLED_BACK;
@@ -145,15 +125,19 @@ final class MigrationRun {
                 boolean open = step.kind() != Kind.COMMIT && inTransaction(statement);
                 status = open ? Status.UNCOMMITTED : Status.COMMITTED;
             }
+        } catch (SQLException e) {
+            if (!step.commitsItself() && !String.valueOf(e.getSQLState()).matches("08...|57P01")) {
+                status = Status.FAILED;
+            }
+            throw e;
         } finally {
-            finish(step, progress, status, jobs);
+            finish(step, progress, status);
         }
     }
 
-    private synchronized void finish(Step step, Progress progress, Status status, List<String> jobs) {
+    private synchronized void finish(Step step, Progress progress, Status status) {
         progress.endNanos = System.nanoTime();
         progress.status = status;
-        progress.jobs = jobs;
         if (status == Status.UNCOMMITTED) {
             progress.undone = step.undone();
             uncommitted.add(progress);
@@ -197,36 +181,6 @@ final class MigrationRun {
         return statement.getConnection().unwrap(TransactionProbe.class).inTransaction();
     }
 
-    private static boolean contains(Step step, String word) {
-        return step.text().toLowerCase(Locale.ROOT).contains(word.toLowerCase(Locale.ROOT));
-    }
-
-    /** Returns the names of the jobs' tables, by the IDs and start times of the jobs. */
-    private static Map<String, String> jobs(Connection connection) throws SQLException {
-        Map<String, String> jobs = new HashMap<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows =
-                        statement.executeQuery("SELECT id, started, table_name FROM information_schema.tarn_jobs")) {
-            while (rows.next()) {
-                jobs.put(rows.getString(1) + " " + rows.getString(2), rows.getString(3));
-            }
-        }
-        return jobs;
-    }
-
-    /** Returns the IDs of the jobs that a statement has started. Other sessions may have started some too. */
-    private static List<String> newJobs(Connection connection, Map<String, String> earlier, Step step)
-            throws SQLException {
-        Map<String, String> jobs = jobs(connection);
-        jobs.keySet().removeAll(earlier.keySet());
-        if (jobs.values().stream().anyMatch(table -> contains(step, table))) {
-            jobs.values().removeIf(table -> !contains(step, table));
-        }
-        return jobs.keySet().stream()
-                .map(key -> key.substring(0, key.indexOf(' ')))
-                .toList();
-    }
-
     /** Records that the connection is closed, which has rolled back its open transaction. */
     synchronized void end() {
         ended = true;
@@ -260,8 +214,6 @@ final class MigrationRun {
             json.writeNumberField("count", step.count);
             json.writeFieldName("notices");
             json.writeArray(step.notices.toArray(String[]::new), 0, step.notices.size());
-            json.writeFieldName("jobs");
-            json.writeArray(step.jobs.toArray(String[]::new), 0, step.jobs.size());
             if (step.error != null) {
                 RequestHandler.writeError(step.error, json);
             }

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +20,15 @@ import org.tarndb.parser.OnlineStatements;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.DoBlock;
+import org.tarndb.parser.ast.statement.OnlineClause;
+import org.tarndb.parser.ast.statement.OnlineDml;
+import org.tarndb.parser.ast.statement.Refresh;
+import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
@@ -43,6 +50,8 @@ import org.tarndb.storage.error.ErrorCode;
 record MigrationScript(List<Step> steps, boolean implicit) {
     private static final Pattern COMMIT_OR_CALL = Pattern.compile("(?i)\\b(commit|call)\\b");
 
+    private static final Set<Kind> WORK = Set.of(Kind.ONLINE, Kind.NOWAIT, Kind.OTHER);
+
     enum Kind {
         BEGIN,
         COMMIT,
@@ -51,6 +60,8 @@ record MigrationScript(List<Step> steps, boolean implicit) {
         SET,
         /** A statement that cannot run in a transaction block. */
         ONLINE,
+        /** Such a statement that returns once its job has started. */
+        NOWAIT,
         OTHER
     }
 
@@ -81,7 +92,9 @@ record MigrationScript(List<Step> steps, boolean implicit) {
             all.add(parse(statement.text(), statement.start().offset()));
         }
         boolean implicit = all.stream().noneMatch(step -> step.kind() == Kind.BEGIN)
-                && !all.stream().allMatch(step -> step.kind() == Kind.ONLINE || isSessionSetting(step));
+                && !all.stream()
+                        .allMatch(step ->
+                                step.kind() == Kind.ONLINE || step.kind() == Kind.NOWAIT || isSessionSetting(step));
         if (implicit && !endsTransaction(all.get(all.size() - 1))) {
             all.add(parse("COMMIT", script.length()));
         }
@@ -134,7 +147,7 @@ record MigrationScript(List<Step> steps, boolean implicit) {
     /** Returns the hash by which a repetition is recognized. The history shows it, so it omits passwords. */
     private static String fingerprint(List<Parsed> transaction) {
         List<String> work = transaction.stream()
-                .filter(step -> step.kind() == Kind.ONLINE || step.kind() == Kind.OTHER)
+                .filter(step -> WORK.contains(step.kind()))
                 .map(step -> Passwords.redact(step.text()).replaceAll("\\s+", " "))
                 .toList();
         UUID hash = UUID.nameUUIDFromBytes(String.join(";", work).getBytes(UTF_8));
@@ -180,7 +193,24 @@ record MigrationScript(List<Step> steps, boolean implicit) {
         } else if (statement instanceof SetVariable || statement instanceof SetTransaction) {
             return Kind.SET;
         }
+        if (isNowait(statement)) {
+            return Kind.NOWAIT;
+        }
         return OnlineStatements.excludesTransaction(text) ? Kind.ONLINE : Kind.OTHER;
+    }
+
+    private static boolean isNowait(@Nullable Statement statement) {
+        OnlineClause online = null;
+        if (statement instanceof AlterTable alter) {
+            online = alter.online();
+        } else if (statement instanceof OnlineDml dml) {
+            online = dml.online();
+        } else if (statement instanceof Reindex reindex) {
+            online = reindex.online();
+        } else if (statement instanceof Refresh refresh) {
+            online = refresh.online();
+        }
+        return (online != null && online.nowait()) || (statement instanceof CreateIndex index && index.nowait());
     }
 
     private static boolean isSessionSetting(Parsed step) {

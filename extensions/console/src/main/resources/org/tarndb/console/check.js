@@ -8,13 +8,14 @@ export const EXPLAIN = 'EXPLAIN (ANALYZE false) ';
  * of each step, and then reports the step.
  */
 export async function check({ steps, implicit }, session, isCanceled, report) {
-  const autoCommit = steps.every(step => step.kind === 'online' || step.kind === 'set');
+  const isOnline = step => step.kind === 'online' || step.kind === 'nowait';
+  const autoCommit = steps.every(step => isOnline(step) || step.kind === 'set');
   let skipped = false;
   let locked = false; // The check takes no locks, so EXPLAIN cannot see an earlier LOCK.
   for (const step of steps) {
     if (isCanceled()) throw new Error('The check was canceled.');
     const label = (method, note = '') => Object.assign(step, { method, note });
-    const online = step.kind === 'online';
+    const online = isOnline(step);
     const inTransaction = implicit || !(online || autoCommit);
     if (inTransaction !== session.inTransaction) await session.run(inTransaction ? 'BEGIN' : 'ROLLBACK');
     try {

@@ -1,5 +1,5 @@
 // The outcome of the migration that this tab has started. Only this file sets the status of a statement, and only to
-// what the server (see MigrationRun.java), the history or a job has reported. Every other status is "unknown".
+// what the server (see MigrationRun.java) or the history has reported. Every other status is "unknown".
 import { Session, call, ignore, isSecret, literal, pause, select, store, stored } from './api.js';
 import { count, duration } from './widgets.js';
 
@@ -96,14 +96,14 @@ async function askServer(run) {
 /** Looks up a transaction whose outcome the server does not know. The absence of a record proves nothing. */
 async function askDatabase(run, steps) {
   const last = steps.at(-1);
-  const found = last.jobs?.length ? await askJobs(last.jobs) : await askHistory(historyName(run, last), last);
+  const found = await askHistory(historyName(run, last), last);
   if (!found) return;
   for (const step of steps.filter(({ status }) => UNSETTLED.includes(status))) {
     step.status = found.outcome === 'committed' && step.undone ? 'rolled back' : found.outcome;
     if (step.status === 'failed' && step !== last) step.status = 'rolled back';
   }
-  last.error = found.message ? found : undefined;
-  if (found.outcome !== 'committed' && last.kind !== 'rollback' && !last.jobs?.length) {
+  last.error = found.message ? found : found.outcome === 'committed' ? undefined : last.error;
+  if (found.outcome !== 'committed' && last.kind !== 'rollback' && last.kind !== 'nowait') {
     // A migration stops at its first error.
     run.steps.filter(step => step.transaction > last.transaction && step.status === 'unknown')
       .forEach(step => { step.status = 'skipped'; });
@@ -123,15 +123,6 @@ async function askHistory(name, last) {
   return ['committed', 'rolled back'].includes(status?.outcome) ? status : undefined;
 }
 
-async function askJobs(ids) {
-  const jobs = await select(`
-    SELECT DISTINCT ON (id) phase, ended, sql_state AS state, error AS message FROM information_schema.tarn_jobs
-    WHERE id IN (${ids.map(literal)}) ORDER BY id, started DESC`);
-  if (jobs.length < new Set(ids).size || jobs.some(job => job.ended === null)) return undefined;
-  const failed = jobs.find(job => job.phase !== 'DONE');
-  return failed ? { ...failed, outcome: 'failed', message: failed.message ?? 'job was canceled' } : { outcome: 'committed' };
-}
-
 /** Describes the outcome of a whole migration. */
 export function summary(run) {
   const outcomes = transactions(run).map(outcome);
@@ -145,7 +136,7 @@ export function summary(run) {
     return distinct.map(name => `${count(names.filter(other => other === name).length, 'transaction')} ${name}`).join(', ');
   }
   const millis = run.steps.reduce((sum, step) => sum + step.millis, 0);
-  const timed = distinct[0] === 'committed' && run.steps.every(step => step.millis > 0 && !step.jobs.length);
+  const timed = distinct[0] === 'committed' && run.steps.every(step => step.millis > 0 && step.kind !== 'nowait');
   return timed ? `committed in ${duration(millis)}` : distinct[0] ?? 'nothing to apply';
 }
 
@@ -157,10 +148,9 @@ export async function findRepetition(plan) {
   const rows = await select(`
     SELECT split_part(application_name, ' ', 2) AS fingerprint, outcome AS status
     FROM information_schema.tarn_migrations
-    WHERE application_name LIKE 'console %' AND outcome IN ('running', 'committed')`)
-    .catch(error => error.state === '42501' ? [] : Promise.reject(error));
+    WHERE application_name LIKE 'console %' AND outcome IN ('running', 'committed')`);
   const earlier = new Map([...Object.values(applied), ...rows].map(row => [row.fingerprint, row.status]));
   const step = plan.steps.find(({ fingerprint, kind, undone }) =>
-    ['online', 'other'].includes(kind) && !undone && earlier.has(fingerprint));
+    ['online', 'nowait', 'other'].includes(kind) && !undone && earlier.has(fingerprint));
   return step && { step, committed: earlier.get(step.fingerprint) === 'committed' };
 }

@@ -58,8 +58,6 @@ public record ChangeStreams(
                 .orElse(0);
     }
 
-    
-
     public ChangeStreams withCapturing(boolean value) {
         return new ChangeStreams(publications, logId, secondLogId, value);
     }

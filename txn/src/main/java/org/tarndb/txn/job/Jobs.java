@@ -1,7 +1,5 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.txn.ddl.MigrationEntry;
-import org.tarndb.storage.run.Pin;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,12 +32,14 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
@@ -227,11 +227,12 @@ public final class Jobs implements AutoCloseable {
      *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
      */
     public Job start(TableDef table, IndexSpec spec, Cancellation cancellation) {
-return start(table, spec, null, cancellation);
-}
+        return start(table, spec, null, cancellation);
+    }
 
-/** Starts an index build that has an entry in the history of migrations, unless its origin is null. */
-public Job start(TableDef table, IndexSpec spec, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
+    /** Starts an index build that has an entry in the history of migrations, unless its origin is null. */
+    public Job start(
+            TableDef table, IndexSpec spec, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
         long id = objectIds.getAsLong();
         IndexDef index = new IndexDef(
                 id,
@@ -255,13 +256,20 @@ public Job start(TableDef table, IndexSpec spec, MigrationEntry.@Nullable Origin
      */
     public Job startForeignKey(
             TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, Cancellation cancellation) {
-return startForeignKey(table, spec, options, null, cancellation);
-}
+        return startForeignKey(table, spec, options, null, cancellation);
+    }
 
-/** Starts a validation that has an entry in the history of migrations, unless its origin is null. */
-public Job startForeignKey(TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
-return start(
-                new Registration.OfForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options), origin, cancellation);
+    /** Starts a validation that has an entry in the history of migrations, unless its origin is null. */
+    public Job startForeignKey(
+            TableDef table,
+            ForeignKeySpec spec,
+            SortedMap<String, String> options,
+            MigrationEntry.@Nullable Origin origin,
+            Cancellation cancellation) {
+        return start(
+                new Registration.OfForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
+                origin,
+                cancellation);
     }
 
     /**
@@ -280,7 +288,10 @@ return start(
             String centroids,
             SortedMap<String, String> options,
             Cancellation cancellation) {
-        return start(new Registration.OfReindex(table, index, centroids, objectIds.getAsLong(), options), null, cancellation);
+        return start(
+                new Registration.OfReindex(table, index, centroids, objectIds.getAsLong(), options),
+                null,
+                cancellation);
     }
 
     /**
@@ -289,7 +300,12 @@ return start(
      * @param foreignKeys the changes that add the job's temporary foreign keys
      * @throws TarnException an error of {@link #start(TableDef, IndexSpec, Cancellation)}
      */
-    public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
+    public Job startAlteration(
+            TableDef table,
+            JobDef job,
+            List<CatalogChange> foreignKeys,
+            MigrationEntry.@Nullable Origin origin,
+            Cancellation cancellation) {
         return start(new Registration.OfAlteration(table, job, foreignKeys), origin, cancellation);
     }
 
@@ -300,8 +316,12 @@ return start(
      *     Cancellation)}
      */
     public Job startStatement(
-            TableDef table, StatementJobDef.Request request, JobSettings settings, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
-Registration registration = Registration.ofStatement(
+            TableDef table,
+            StatementJobDef.Request request,
+            JobSettings settings,
+            MigrationEntry.@Nullable Origin origin,
+            Cancellation cancellation) {
+        Registration registration = Registration.ofStatement(
                 table, new StatementJobDef(objectIds.getAsLong(), request, settings.toOptions()));
         settings.requireSupportedBy(registration.target().kind());
         return start(registration, origin, cancellation);
@@ -360,9 +380,11 @@ Registration registration = Registration.ofStatement(
             }
             registration.expressionObjects(pipeline.tip().catalog()).forEach(used -> lockUsed(owner, used));
             if (origin != null) {
-registration.history = context.transactions().migrations.startJob(origin, registration.target().id());
-}
-Job job = awaitRegistered(registration, cancellation);
+                registration.history = context.transactions()
+                        .migrations
+                        .startJob(origin, registration.target().id());
+            }
+            Job job = awaitRegistered(registration, cancellation);
             launch(job);
             return job;
         } finally {
@@ -452,7 +474,12 @@ Job job = awaitRegistered(registration, cancellation);
      */
     private PendingCommit prepare(Registration registration, Cancellation cancellation) {
         try (Pin pin = context.transactions().stores.pin()) {
-return pipeline.prepare(new CatalogCommit(tip -> Stream.concat(registration.changesFor(tip, pipeline.activeTransactions()).stream(), registration.history.stream()).toList()), null);
+            return pipeline.prepare(
+                    new CatalogCommit(tip -> Stream.concat(
+                                    registration.changesFor(tip, pipeline.activeTransactions()).stream(),
+                                    registration.history.stream())
+                            .toList()),
+                    null);
         } catch (TarnException e) {
             PendingCommit pending = e.code() == ErrorCode.SCHEMA_CHANGED
                     ? pipeline.lastPendingUpTo(pipeline.tip().csn())

@@ -62,7 +62,7 @@ public final class DatabaseContext {
 
     public final AbandonedObjects abandonedObjects = new AbandonedObjects(this);
     public final MigrationHistory migrations = new MigrationHistory(this);
-public final NotificationQueue notifications = new NotificationQueue();
+    public final NotificationQueue notifications = new NotificationQueue();
     public final ExportedSnapshots exportedSnapshots = new ExportedSnapshots();
 
     public final KeyMoves keyMoves = new KeyMoves();
@@ -245,19 +245,19 @@ public final NotificationQueue notifications = new NotificationQueue();
     public void afterCommit(long bytes) {
         history.trim();
         retentionLimit.enforce();
-if (scheduler != null) {
-scheduler.afterCommit(retentionLimit.takeReleased() ? MaintenanceScheduler.UNKNOWN_BYTES : bytes);
-}
-}
+        if (scheduler != null) {
+            scheduler.afterCommit(retentionLimit.takeReleased() ? MaintenanceScheduler.UNKNOWN_BYTES : bytes);
+        }
+    }
 
-/** Applies the limits on retained tables without a commit, and returns the time at which to do so again. */
-public long enforceRetention() {
-retentionLimit.enforce();
-if (scheduler != null && retentionLimit.takeReleased()) {
-scheduler.afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
-}
-return retentionLimit.deadlineNanos();
-}
+    /** Applies the limits on retained tables without a commit, and returns the time at which to do so again. */
+    public long enforceRetention() {
+        retentionLimit.enforce();
+        if (scheduler != null && retentionLimit.takeReleased()) {
+            scheduler.afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+        }
+        return retentionLimit.deadlineNanos();
+    }
 
     /** See {@link MaintenanceScheduler#afterRollback}. */
     public void afterRollback() {

@@ -1,34 +1,35 @@
 package org.tarndb.txn.shared;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.commit.Changes;
-import org.tarndb.storage.catalog.DatabaseProperty;
-import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.error.ErrorCode;
 import java.util.HashMap;
 import java.util.HashSet;
-import org.tarndb.storage.type.Interval;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import org.tarndb.txn.view.ReadView;
-import org.tarndb.storage.catalog.RestorePoint;
-import org.tarndb.storage.version.RetainedTables;
 import java.util.Set;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.lsm.StoreManager;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.version.TableVersion;
-import org.tarndb.storage.error.TarnException;
-import java.util.concurrent.TimeUnit;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.RetainedTables;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
-import java.time.ZoneOffset;
+
 /** The rules for what restore points keep, for how long, and how they are read. All methods require a pin. */
 public final class RestorePoints {
     private static final int MAX_POINTS = 100;
@@ -42,7 +43,9 @@ public final class RestorePoints {
 
     static long retentionMicros(Catalog catalog) {
         String text = catalog.property(DatabaseProperty.RESTORE_POINT_RETENTION);
-        return text == null ? DEFAULT_RETENTION_MICROS : ((Interval) SqlType.INTERVAL.parse(text, ZoneOffset.UTC)).toMicros();
+        return text == null
+                ? DEFAULT_RETENTION_MICROS
+                : ((Interval) SqlType.INTERVAL.parse(text, ZoneOffset.UTC)).toMicros();
     }
 
     /** Returns the time at which a restore point expires under a catalog's setting. */
@@ -54,7 +57,9 @@ public final class RestorePoints {
     static List<RestorePoint> validAt(long micros, Catalog catalog) {
         return retentionMicros(catalog) == 0
                 ? List.of()
-                : catalog.restorePoints().stream().filter(point -> untilMicros(point, catalog) > micros).toList();
+                : catalog.restorePoints().stream()
+                        .filter(point -> untilMicros(point, catalog) > micros)
+                        .toList();
     }
 
     /**
@@ -79,7 +84,9 @@ public final class RestorePoints {
         }
         Set<Long> affected = new HashSet<>(written);
         for (long id : changes.tableIds()) {
-            if (before.object(id) instanceof TableDef old && after.object(id) instanceof TableDef table && !keepsColumns(old, table)) {
+            if (before.object(id) instanceof TableDef old
+                    && after.object(id) instanceof TableDef table
+                    && !keepsColumns(old, table)) {
                 affected.add(id);
             }
         }
@@ -87,7 +94,8 @@ public final class RestorePoints {
         for (Catalog catalog : List.of(before, after)) {
             Set<Long> roots = new HashSet<>();
             for (long id : affected) {
-                if (catalog.object(id) instanceof TableDef table && !table.name().isTemporary()) {
+                if (catalog.object(id) instanceof TableDef table
+                        && !table.name().isTemporary()) {
                     List<TableDef> levels = catalog.withAncestors(table);
                     TableDef root = levels.get(levels.size() - 1);
                     if (roots.add(root.id())) {
@@ -107,7 +115,11 @@ public final class RestorePoints {
     private static boolean keepsColumns(TableDef old, TableDef table) {
         for (int i = 0; i < old.columns().size(); i++) {
             int ordinal = table.ordinalOfNumber(old.columnNumber(i));
-            if (ordinal < 0 || !table.columns().get(ordinal).type().equals(old.columns().get(i).type())) {
+            if (ordinal < 0
+                    || !table.columns()
+                            .get(ordinal)
+                            .type()
+                            .equals(old.columns().get(i).type())) {
                 return false;
             }
         }
@@ -121,7 +133,9 @@ public final class RestorePoints {
         for (RestorePoint point : points) {
             if (csn == point.csn() || csn == point.csn() - 1) {
                 catalog = csn == point.csn() ? point.after() : catalog != null ? catalog : point.before();
-                point.tables().forEach(table -> shadowIds.put(table.id(), csn == point.csn() ? table.afterId() : table.beforeId()));
+                point.tables()
+                        .forEach(table ->
+                                shadowIds.put(table.id(), csn == point.csn() ? table.afterId() : table.beforeId()));
             }
         }
         if (catalog == null) {
@@ -130,16 +144,20 @@ public final class RestorePoints {
         catalog = catalog.withUnusableIndexes(shadowIds.keySet());
         DatabaseVersion version = DatabaseVersion.empty().withCatalog(catalog);
         for (Map.Entry<Long, Long> kept : shadowIds.entrySet()) {
-            version = version.withTable(kept.getKey(), Objects.requireNonNullElse(source.table(kept.getValue()), TableVersion.empty()));
+            version = version.withTable(
+                    kept.getKey(), Objects.requireNonNullElse(source.table(kept.getValue()), TableVersion.empty()));
         }
         VersionReadView.Guard guard = (table, read) -> {
             if (!shadowIds.containsKey(table.id())) {
-                throw new TarnException(ErrorCode.VERSION_NOT_AVAILABLE, "version of " + table.describe() + " as of CSN " + csn + " is not available")
+                throw new TarnException(
+                                ErrorCode.VERSION_NOT_AVAILABLE,
+                                "version of " + table.describe() + " as of CSN " + csn + " is not available")
                         .withDetail("A restore point keeps only the tables whose data its migration has affected.");
             }
             return read;
         };
-        return new VersionReadView(version.withCsn(csn), catalog, WriteSet.EMPTY, VersionReadView.NO_INDEXES, null, Set.of(), null, guard);
+        return new VersionReadView(
+                version.withCsn(csn), catalog, WriteSet.EMPTY, VersionReadView.NO_INDEXES, null, Set.of(), null, guard);
     }
 
     /** Returns the space that each restore point adds on this node to the tables and the newer points, by migration ID. */
@@ -156,11 +174,15 @@ public final class RestorePoints {
         long availableBytes = stores.hasDirectory() ? stores.directory().freeBytes() : heapBytes;
         long limitBytes = Math.min(text == null ? DEFAULT_LIMIT_BYTES : Long.parseLong(text), availableBytes);
         Map<Long, Long> kept = fitting(version, validAt(micros, catalog), limitBytes, heapBytes);
-        return catalog.restorePoints().stream().map(RestorePoint::migrationId).filter(id -> !kept.containsKey(id)).toList();
+        return catalog.restorePoints().stream()
+                .map(RestorePoint::migrationId)
+                .filter(id -> !kept.containsKey(id))
+                .toList();
     }
 
     /** Returns the sizes of the restore points that fit, newest first. One that is too large displaces no older one. */
-    private static Map<Long, Long> fitting(DatabaseVersion version, List<RestorePoint> points, long limitBytes, long definitionLimitBytes) {
+    private static Map<Long, Long> fitting(
+            DatabaseVersion version, List<RestorePoint> points, long limitBytes, long definitionLimitBytes) {
         Map<Long, Long> sizes = new HashMap<>();
         Map<Long, Long> successorIds = new HashMap<>();
         Catalog newer = version.catalog();
@@ -168,11 +190,14 @@ public final class RestorePoints {
         long definitionTotal = 0;
         for (int i = points.size() - 1; i >= 0 && sizes.size() < MAX_POINTS; i--) {
             RestorePoint point = points.get(i);
-            long definitions = OBJECT_BYTES * (point.after().idsNotSharedWith(newer).size() + point.before().idsNotSharedWith(point.after()).size());
+            long definitions = OBJECT_BYTES
+                    * (point.after().idsNotSharedWith(newer).size()
+                            + point.before().idsNotSharedWith(point.after()).size());
             long bytes = definitions;
             for (RestorePoint.Table table : point.tables()) {
                 TableVersion after = version.table(table.afterId());
-                bytes += RetainedTables.bytesNotIn(after, version.table(successorIds.getOrDefault(table.id(), table.id())));
+                bytes += RetainedTables.bytesNotIn(
+                        after, version.table(successorIds.getOrDefault(table.id(), table.id())));
                 bytes += RetainedTables.bytesNotIn(version.table(table.beforeId()), after);
             }
             if (total + bytes <= limitBytes && definitionTotal + definitions <= definitionLimitBytes) {
