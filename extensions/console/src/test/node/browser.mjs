@@ -454,7 +454,7 @@ const scenarios = {
     await writer("SET application_name = 'billing'; BEGIN; INSERT INTO t (id) VALUES (2)");
     await startBlocked(migration());
     await restart();
-    await see('#migration-notes', 'has a record');
+    await see('#migration-notes', 'has none yet');
     assert.match(await page.textContent('#verdict'), /not known/);
     await see('#waits td', /tarn, billing, process \d+, idle/);
     await widths();

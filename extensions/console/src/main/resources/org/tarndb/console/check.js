@@ -1,5 +1,7 @@
 // The prediction of how a migration would run.
 
+/** The application name of a check, whose transaction appears in the history as rolled back. */
+export const CHECK_NAME = 'console check';
 export const EXPLAIN = 'EXPLAIN (ANALYZE false) ';
 
 /**

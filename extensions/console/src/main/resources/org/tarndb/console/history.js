@@ -1,5 +1,6 @@
 // The history on the Migrations page.
 import { select } from './api.js';
+import { CHECK_NAME } from './check.js';
 import { button, byId, count, duration, element, number, onClick, shorten, size } from './widgets.js';
 
 export const STATUS_STYLES = { committed: 'online', failed: 'error', running: 'instant', started: 'instant', unknown: 'warning' };
@@ -23,11 +24,12 @@ function historyRow(id, onUndo) {
       const statements = JSON.parse(row.statements) ?? [];
       badge.className = `badge ${STATUS_STYLES[row.outcome] ?? ''}`;
       set(badge, row.outcome);
-      set(title, shorten(statements.find(text => !/^(begin|start|set)\b/i.test(text)) ?? '', 200));
+      const work = statements.filter(text => !/^(begin|start|set|commit|end)\b|\bDISABLE TRIGGER USER$/i.test(text));
+      set(title, shorten(work.join('; '), 200));
       set(script, statements.map(text => `${text};`).join('\n'));
       set(facts, [`Migration ${id} by ${row.user_name}`, time(row.started), count(statements.length, 'statement'),
         row.ended && `took ${duration((row.ended - row.started) * 1000)}`,
-        row.waited && `writers waited ${number(row.waited * 1000)} ms`,
+        row.ended && row.waited && `writers waited ${number(row.waited * 1000)} ms`,
         row.until && `restore point until ${time(row.until)}${row.bytes > 0 ? ` (${size(row.bytes)})` : ''}`,
       ].filter(Boolean).join(' · '));
       set(error, row.error_message ?? '');
@@ -41,7 +43,8 @@ export async function showHistory(onUndo) {
     SELECT id, user_name, outcome, error_message, to_json(statements) AS statements, restore_point_bytes AS bytes,
       extract(epoch FROM started) AS started, extract(epoch FROM ended) AS ended,
       extract(epoch FROM writers_waited) AS waited, extract(epoch FROM restore_point_until) AS until
-    FROM information_schema.tarn_migrations ORDER BY id DESC LIMIT ${limit + 1}`);
+    FROM information_schema.tarn_migrations
+    WHERE application_name IS DISTINCT FROM '${CHECK_NAME}' OR outcome = 'committed' ORDER BY id DESC LIMIT ${limit + 1}`);
   byId('older').parentNode.hidden = latest.length <= limit;
   const shown = latest.slice(0, limit);
   rows.forEach((row, id) => shown.some(other => other.id === id) || (row.remove(), rows.delete(id)));

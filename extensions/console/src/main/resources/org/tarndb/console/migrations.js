@@ -2,7 +2,7 @@
 import { showLockWaits } from './activity.js';
 import { Session, TIMEOUT_MILLIS, call, literal } from './api.js';
 import { drawCharts } from './charts.js';
-import { EXPLAIN, check } from './check.js';
+import { CHECK_NAME, EXPLAIN, check } from './check.js';
 import { STATUS_STYLES, showHistory } from './history.js';
 import { showJobs } from './jobs.js';
 import * as outcome from './outcome.js';
@@ -62,7 +62,8 @@ async function prepare(session, failure, action) {
 
 /** Checks the editor's script, and optionally runs it. Every migration and every undo starts here. */
 function start(runs, repeats = false) {
-  const session = new Session("SET online_ddl = require; SET online_dml = on; SET lock_timeout = '1s'");
+  const session = new Session(
+    `SET application_name = '${CHECK_NAME}'; SET online_ddl = require; SET online_dml = on; SET lock_timeout = '1s'`);
   return prepare(session, runs ? 'not run' : 'not checked', async () => {
     const script = editor.getValue();
     const mode = byId('allow-blocking').checked ? 'prefer' : 'require';
@@ -88,7 +89,6 @@ function start(runs, repeats = false) {
     const repetition = !repeats && await outcome.findRepetition(plan);
     if (repetition) return refuse(repetition);
     if (preparing.canceled) throw new Error('The migration was canceled.');
-    if (run) run.replaced = true;
     run = await outcome.start(script, steps, mode);
     if (preparing.canceled) outcome.cancel(run);
     follow(run);
@@ -116,7 +116,7 @@ function follow(migration) {
     const failures = migration.steps.filter(step => step.error);
     const unknown = migration.steps.some(step => step.status === 'unknown' && (step.fingerprint || !migration.ended));
     const advice = unknown && (migration.ended
-      ? 'Neither the console nor the history has a record of the outcome. The page keeps asking.'
+      ? 'The console does not know the outcome, and the history has none yet. The page keeps asking.'
       : 'The console is not reachable, and the migration may still be running. The page keeps asking.');
     if (notes === (notes = JSON.stringify([advice, failures.map(step => step.error)]))) return;
     clearError(editor);

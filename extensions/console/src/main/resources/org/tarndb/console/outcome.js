@@ -10,6 +10,8 @@ const UNSETTLED = [...PENDING, 'unknown', 'started'];
 /** The fingerprints of the transactions that were or may have been committed, by their names in the history. */
 const applied = stored('applied') ?? {};
 
+let latest; // The migration that a reload restores.
+
 const historyName = (run, step) => `console ${step.fingerprint} ${run.session.slice(0, 8)}-${step.transaction}`;
 
 /** Returns the steps of each transaction that has something to apply. */
@@ -37,14 +39,14 @@ function save(run) {
   store('applied', applied);
   // An error or a notice can quote its statement.
   const hide = step => isSecret(step.text) ? { ...step, text: '(hidden)', note: '', notices: [], error: undefined } : step;
-  if (!run.replaced) store('migration', { ...run, steps: run.steps.map(hide) });
+  if (run === latest) store('migration', { ...run, steps: run.steps.map(hide) });
 }
 
 /** Returns the latest migration of this tab from before a reload, or null. */
 export function restore() {
-  const run = stored('migration');
-  if (run) forgetPending(run);
-  return run;
+  latest = stored('migration');
+  if (latest) forgetPending(latest);
+  return latest;
 }
 
 function forgetPending(run) {
@@ -55,6 +57,7 @@ function forgetPending(run) {
 export async function start(script, steps, mode) {
   const session = await new Session(`SET online_ddl = ${mode}; SET online_dml = on`).detach();
   const run = { session, steps: steps.map(({ objection, ...step }) => ({ ...step, status: 'waiting' })) };
+  latest = run;
   save(run);
   await call('migrate', session, script).catch(ignore); // The progress shows whether the request has arrived.
   return run;
@@ -75,7 +78,7 @@ export async function follow(run, report) {
     }
     save(run);
     report();
-    if (run.replaced || (run.ended && !transactions(run).some(steps => UNSETTLED.includes(outcome(steps))))) return;
+    if (run !== latest || (run.ended && !transactions(run).some(steps => UNSETTLED.includes(outcome(steps))))) return;
     await pause(millis);
   }
 }
