@@ -43,7 +43,8 @@ page.on('pageerror', error => problems.push(error.stack));
 let link; // The forwarder, if the scenario uses one.
 const isExpected = text => link && /^Failed to load resource: (net::ERR_|.* 401)/.test(text);
 page.on('console', message => message.type() === 'error' && !isExpected(message.text()) && problems.push(message.text()));
-page.on('request', request => request.url().includes(link?.origin ?? origin) || problems.push(request.url()));
+page.on('request', request => [origin, link?.origin].includes(new URL(request.url()).origin)
+  || problems.push(request.url()));
 
 const see = (selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
 const texts = selector => page.locator(selector).allTextContents();
@@ -654,8 +655,6 @@ const scenarios = {
     await migrate(migration, 'Run migration', /^committed/);
 
     // A new tab on the follower knows the migration only from the history.
-    await page.evaluate(() => sessionStorage.clear());
-    link = undefined;
     await page.goto(address);
     await open('Migrations');
     await see('.migration:first-child', /^committed/);

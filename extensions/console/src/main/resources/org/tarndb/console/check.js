@@ -12,6 +12,7 @@ export const EXPLAIN = 'EXPLAIN (ANALYZE false) ';
 export async function check({ steps, implicit }, session, isCanceled, report) {
   const isOnline = step => step.kind === 'online' || step.kind === 'nowait';
   const autoCommit = steps.every(step => isOnline(step) || step.kind === 'set');
+  const readOnly = (await session.run('SHOW transaction_read_only')).rows[0][0] === 'on'; // Also on a follower.
   let skipped = false;
   let locked = false; // The check takes no locks, so EXPLAIN cannot see an earlier LOCK.
   for (const step of steps) {
@@ -37,10 +38,10 @@ export async function check({ steps, implicit }, session, isCanceled, report) {
 
       const affectsPlans = /^(re)?set\s+(local\s+|session\s+)?(search_path|schema|online_d[dm]l|all)\b/i.test(step.text);
       const defines = /^(create|alter|drop)\b/i.test(step.text) && method === 'instant' && deferred;
-      if (affectsPlans || (session.inTransaction && defines)) {
+      if (affectsPlans || (session.inTransaction && defines && !readOnly)) {
         await session.run(step.text).catch(error => {
           if (!error.state) throw error;
-          skipped = true; // A read-only console can only explain.
+          skipped = true;
         });
       } else {
         skipped ||= !/^(begin|start|insert|update|delete)\b/i.test(step.text);
