@@ -119,7 +119,9 @@ public final class RestorePoints {
                     || !table.columns()
                             .get(ordinal)
                             .type()
-                            .equals(old.columns().get(i).type())) {
+                            .equals(old.columns().get(i).type())
+                    || (old.columns().get(i).isGenerated()
+                            && !table.columns().get(ordinal).isGenerated())) {
                 return false;
             }
         }
