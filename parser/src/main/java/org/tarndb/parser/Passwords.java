@@ -46,13 +46,13 @@ public final class Passwords {
         return text.toString().replaceAll("\\s+", " ").strip() + (sql.length() > MAX_SQL_LENGTH ? " ..." : "");
     }
 
-    /** Returns whether a statement mentions a password or a key, so that any of its literals may be a secret. */
-    public static boolean mayHaveSecrets(String sql) {
-        return Secrets.WORDS.matcher(sql).find();
-    }
 
-    private static final class Secrets {
-        static final Pattern WORDS = Pattern.compile(
-                "(?i)passw|passphrase|identified|secret|crypt|credential|(api|access|private)_?key|\\bkey\\s*+=?\\s*+['$]");
-    }
+/** Returns whether a statement mentions a password or a key, so that any of its literals may be a secret. */
+public static boolean mayHaveSecrets(String sql) {
+return Secrets.WORDS.matcher(sql).find();
+}
+
+private static final class Secrets {
+static final Pattern WORDS = Pattern.compile("(?i)passw|passphrase|identified|secret|crypt|credential|(api|access|private)_?key|\\bkey\\s*+=?\\s*+['$]");
+}
 }

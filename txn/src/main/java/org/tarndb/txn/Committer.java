@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.shared.RunningMigration;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,6 @@ import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.shared.DatabaseContext;
-import org.tarndb.txn.shared.RunningMigration;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.IndexEntryMemory;
 import org.tarndb.txn.statement.RunningStatement;
@@ -85,9 +85,9 @@ final class Committer {
                 awaitConfirmed(commit, own);
             }
             committed = true;
-            if (transaction.recorded != null) {
-                transaction.recorded.onCommitted();
-            }
+if (transaction.recorded != null) {
+transaction.recorded.onCommitted();
+}
             if (commit != null) {
                 transaction.unpin();
                 context.afterCommit(changes, before);
@@ -223,12 +223,12 @@ final class Committer {
     }
 
     /** Adds the outcome and the restore point of a migration. */
-    private Changes withOutcome(Changes changes) {
-        RunningMigration migration = transaction.recorded;
-        return migration == null ? changes : migration.complete(changes, state.owner());
-    }
+private Changes withOutcome(Changes changes) {
+RunningMigration migration = transaction.recorded;
+return migration == null ? changes : migration.complete(changes, state.owner());
+}
 
-    /** Throws the error of a preparation unless a registration since a catalog may have caused it. */
+/** Throws the error of a preparation unless a registration since a catalog may have caused it. */
     private void requireRegistrationSince(Catalog checked, TarnException error) {
         state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
         if (ConcurrentRegistrations.between(

@@ -1,16 +1,18 @@
 package org.tarndb.txn;
 
+import java.util.HashSet;
+import org.tarndb.txn.shared.MigrationHistory;
+import org.tarndb.txn.capture.MigrationLog;
+import org.tarndb.storage.catalog.RestorePoint;
+import java.util.Set;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
-import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
@@ -30,7 +32,6 @@ import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.capture.ChangeLog;
-import org.tarndb.txn.capture.MigrationLog;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.ActiveTransaction;
@@ -50,7 +51,6 @@ import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.replica.ReplicatedLog;
 import org.tarndb.txn.schema.TransientObjects;
 import org.tarndb.txn.sequence.Sequences;
-import org.tarndb.txn.shared.MigrationHistory;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.TransactionState;
@@ -118,8 +118,7 @@ public final class Database implements AutoCloseable {
 
     /** Returns the newest confirmed version without the state that a copy must not share. Requires a pin. */
     DatabaseVersion versionToCopy() {
-        DatabaseVersion version =
-                MigrationLog.without(ChangeLog.withoutSlots(sequences().withCurrentPositions(confirmedVersion())));
+        DatabaseVersion version = MigrationLog.without(ChangeLog.withoutSlots(sequences().withCurrentPositions(confirmedVersion())));
         Catalog catalog = version.catalog().withoutArchive();
         for (String publication : catalog.publications().keySet()) {
             catalog = catalog.withoutPublication(publication);
@@ -311,31 +310,31 @@ public final class Database implements AutoCloseable {
     }
 
     public MigrationHistory migrations() {
-        return runtime.context.migrations;
-    }
+return runtime.context.migrations;
+}
 
-    /**
-     * Releases the restore point of a migration, or all for null, and rewrites the files that may still have the values
-     * which it has dropped or overwritten. The old files are deleted once no reader uses them.
-     *
-     * @param erasesText whether to also remove the statements and error messages from the history
-     * @return the number of restore points that existed
-     */
-    public int purgeRestorePoints(@Nullable Long migrationId, boolean erasesText, Cancellation cancellation) {
-        if (runtime.journal != null) {
-            runtime.journal.startNewFile();
-        }
-        List<RestorePoint> points = migrations().release(migrationId, erasesText);
-        Set<Long> ids = new HashSet<>(List.of(confirmedVersion().catalog().historyId()));
-        points.forEach(point -> ids.addAll(point.tableIds()));
-        dump();
-        // Without a restore point, the affected tables are unknown.
-        compact(table -> migrationId == null || points.isEmpty() || ids.contains(table.id()), cancellation);
-        checkpoint();
-        return points.size();
-    }
+/**
+ * Releases the restore point of a migration, or all for null, and rewrites the files that may still have the values
+ * which it has dropped or overwritten. The old files are deleted once no reader uses them.
+ *
+ * @param erasesText whether to also remove the statements and error messages from the history
+ * @return the number of restore points that existed
+ */
+public int purgeRestorePoints(@Nullable Long migrationId, boolean erasesText, Cancellation cancellation) {
+if (runtime.journal != null) {
+runtime.journal.startNewFile();
+}
+List<RestorePoint> points = migrations().release(migrationId, erasesText);
+Set<Long> ids = new HashSet<>(List.of(confirmedVersion().catalog().historyId()));
+points.forEach(point -> ids.addAll(point.tableIds()));
+dump();
+// Without a restore point, the affected tables are unknown.
+compact(table -> migrationId == null || points.isEmpty() || ids.contains(table.id()), cancellation);
+checkpoint();
+return points.size();
+}
 
-    /** Returns the versions retained for time travel. */
+/** Returns the versions retained for time travel. */
     public VersionHistory history() {
         return runtime.history;
     }

@@ -229,12 +229,12 @@ final class DatabaseRuntime {
         } else {
             try (Pin pin = stores.pin()) {
                 TransientObjects.dropAll(pipeline);
-            }
-            context.migrations.failInterrupted();
-        }
-        if (checkpointer != null) {
-            checkpointer.setExpiry(context::enforceRetention);
-        }
+}
+context.migrations.failInterrupted();
+}
+if (checkpointer != null) {
+checkpointer.setExpiry(context::enforceRetention);
+}
         jobs.resumeAll();
         startPublications();
     }

@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.txn.shared.RunningMigration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +18,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.DdlPlan;
-import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
@@ -26,7 +27,6 @@ import org.tarndb.txn.migration.Migration;
 import org.tarndb.txn.migration.MigrationSession;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.sequence.SequenceAccess;
-import org.tarndb.txn.shared.RunningMigration;
 import org.tarndb.txn.statement.OpenedObjects;
 import org.tarndb.txn.statement.ReplacedRoutines;
 import org.tarndb.txn.statement.TransactionState;
@@ -89,19 +89,13 @@ public final class MigrationRunner {
      * @return null if the statement reads no rows, in which case it takes effect when this transaction commits
      * @throws BlockingRequiredException if no job can do the work
      */
-    public @Nullable Job startJob(
-            String description, Cancellation cancellation, JobSettings settings, StatementBody<?> ddl) {
-        return startJob(description, cancellation, settings, null, ddl);
-    }
+    public @Nullable Job startJob(String description, Cancellation cancellation, JobSettings settings, StatementBody<?> ddl) {
+return startJob(description, cancellation, settings, null, ddl);
+}
 
-    /** Starts a job that has an entry in the history of migrations, unless its origin is null. */
-    public @Nullable Job startJob(
-            String description,
-            Cancellation cancellation,
-            JobSettings settings,
-            MigrationEntry.@Nullable Origin origin,
-            StatementBody<?> ddl) {
-        return transaction
+/** Starts a job that has an entry in the history of migrations, unless its origin is null. */
+public @Nullable Job startJob(String description, Cancellation cancellation, JobSettings settings, MigrationEntry.@Nullable Origin origin, StatementBody<?> ddl) {
+return transaction
                 .execute(
                         description,
                         cancellation,
@@ -155,10 +149,10 @@ public final class MigrationRunner {
      */
     public void executeJob(StatementJob job, Cancellation cancellation, LongSupplier backfill) {
         migration().setJob(job);
-        RunningMigration recorded = state.context().migrations.ofJob(job.id());
-        if (recorded != null) {
-            transaction.setRecorded(recorded);
-        }
+RunningMigration recorded = state.context().migrations.ofJob(job.id());
+if (recorded != null) {
+transaction.setRecorded(recorded);
+}
         job.setAbortSignal(state.abortSignal());
         if (job.request().isDdl()) { // A table with a job rejects DDL.
             state.setChanges(state.changes().with(job.completion()));
@@ -229,12 +223,11 @@ public final class MigrationRunner {
     }
 
     /** Returns whether the transaction has changed a definition other than that of a temporary object. */
-    public boolean hasChangedSharedSchema() {
-        return state.changes()
-                .definesSharedObject(state.context().pipeline.tip().catalog());
-    }
+public boolean hasChangedSharedSchema() {
+return state.changes().definesSharedObject(state.context().pipeline.tip().catalog());
+}
 
-    public boolean hasChangedSchema() {
+public boolean hasChangedSchema() {
         return !state.recentChanges().catalogChanges().isEmpty()
                 || !state.deferred().isEmpty();
     }

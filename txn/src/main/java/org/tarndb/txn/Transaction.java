@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.shared.RunningMigration;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -19,7 +20,6 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.shared.ExportedSnapshots;
-import org.tarndb.txn.shared.RunningMigration;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
@@ -45,10 +45,9 @@ public final class Transaction {
     private @Nullable MigrationRunner migrations;
 
     /** The migration whose outcome the commit records, or null. */
-    @Nullable
-    RunningMigration recorded;
+@Nullable RunningMigration recorded;
 
-    private Pin pin;
+private Pin pin;
     private boolean exportsSnapshots;
     private Durability durability = Durability.DEFAULT;
 
@@ -93,16 +92,16 @@ public final class Transaction {
     }
 
     public boolean isRecorded() {
-        return recorded != null;
-    }
+return recorded != null;
+}
 
-    /** Makes the commit record a migration as committed, with its restore point. The caller records any other end. */
-    public void setRecorded(RunningMigration migration) {
-        recorded = migration;
-        state.owner().resetAbandonedWaits();
-    }
+/** Makes the commit record a migration as committed, with its restore point. The caller records any other end. */
+public void setRecorded(RunningMigration migration) {
+recorded = migration;
+state.owner().resetAbandonedWaits();
+}
 
-    /** Returns the ID, which is unique within the database across restarts. {@link #discloseId} may replace it. */
+/** Returns the ID, which is unique within the database across restarts. {@link #discloseId} may replace it. */
     public TransactionId id() {
         return state.id();
     }
@@ -512,9 +511,9 @@ public final class Transaction {
     }
 
     private void undo() {
-        if (recorded != null) {
-            recorded.measureWaits(state.owner());
-        }
+if (recorded != null) {
+recorded.measureWaits(state.owner());
+}
         state.clear();
         state.decideNotifications(false);
         removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.

@@ -17,17 +17,13 @@ class RestorePointFailoverTest {
             String leader = cluster.leader();
             cluster.runInSecondSession(leader, "SET online_ddl = prefer; BEGIN; ALTER TABLE t DROP v");
             String entry = cluster.run(leader, "SELECT (ended, csn_before, statements)" + VIEW + " WHERE id = 1");
-            cluster.run(
-                    leader,
-                    "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
+            cluster.run(leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
             cluster.write("DELETE FROM t");
 
             for (String node : new String[] {"a", "b", "c"}) {
                 cluster.assertReads(entry, node, "SELECT (ended, csn_before, statements)" + VIEW + " WHERE id = 1");
-                cluster.assertReads(
-                        "failed 57P01", node, "SELECT outcome || ' ' || error_code" + VIEW + " WHERE id = 2");
-                cluster.assertReads(
-                        "5050", node, "SELECT sum(v) FROM t AS OF CSN (SELECT min(csn_before)" + VIEW + ")");
+                cluster.assertReads("failed 57P01", node, "SELECT outcome || ' ' || error_code" + VIEW + " WHERE id = 2");
+                cluster.assertReads("5050", node, "SELECT sum(v) FROM t AS OF CSN (SELECT min(csn_before)" + VIEW + ")");
             }
         } finally {
             cluster.close();

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.RowSecurity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +15,6 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.Privilege;
-import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -72,17 +72,14 @@ public record RequiredPrivileges(
         }
 
         /**
-         * Returns whether AS OF reads a dropped table whose owner's privileges the user has. With row-level security, only
-         * an administrator may read it, because its policies are gone.
-         */
-        private boolean isDroppedTableOf(Authorizer user) {
-            return earlier != null
-                    && user.catalog().object(object.id()) == null
-                    && !RowSecurity.of(object).enabled()
-                    && user.inherits(earlier.ownerOf(object));
-        }
+ * Returns whether AS OF reads a dropped table whose owner's privileges the user has. With row-level security, only
+ * an administrator may read it, because its policies are gone.
+ */
+private boolean isDroppedTableOf(Authorizer user) {
+return earlier != null && user.catalog().object(object.id()) == null && !RowSecurity.of(object).enabled() && user.inherits(earlier.ownerOf(object));
+}
 
-        private boolean isHeldBy(Authorizer user) {
+private boolean isHeldBy(Authorizer user) {
             return user.has(object, privilege) || user.has(object, privilege, columnNames());
         }
 
@@ -126,9 +123,9 @@ public record RequiredPrivileges(
                     user.requireUsage(required.object);
                 }
                 if (required.isDroppedTableOf(holder)) {
-                    continue;
-                }
-                if (!required.isHeldBy(holder)) {
+continue;
+}
+if (!required.isHeldBy(holder)) {
                     throw Authorizer.denied(required.object);
                 }
                 if (!required.wasHeldBy(holder)) {

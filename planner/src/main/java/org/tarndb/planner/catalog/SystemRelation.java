@@ -77,8 +77,7 @@ public record SystemRelation(
 
     /** Returns whether only administrators may read a system view. */
     public static boolean isRestricted(String name) {
-        return RESTRICTED.contains(name)
-                || (name.startsWith("tarn_") && !name.startsWith("tarn_job") && !name.equals("tarn_migrations"));
+        return RESTRICTED.contains(name) || (name.startsWith("tarn_") && !name.startsWith("tarn_job") && !name.equals("tarn_migrations"));
     }
 
     private static Map<String, SystemRelation> load() {

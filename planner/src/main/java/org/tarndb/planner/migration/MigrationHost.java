@@ -43,9 +43,9 @@ public interface MigrationHost {
     void warn(String message);
 
     /** Adds the transaction to the history of migrations, unless it is there. */
-    void record();
+void record();
 
-    // The transaction
+// The transaction
 
     /** Returns the transaction that several statements share, or null. */
     @Nullable

@@ -48,7 +48,7 @@ public final class SessionMigration implements MigrationSession {
     private final StageChoice choice;
     private boolean isStartingJob;
 
-    /** Whether a function has changed the session, for example with {@code set_config}. */
+/** Whether a function has changed the session, for example with {@code set_config}. */
     private boolean hasEffects;
     /** Whether {@code now()} must stay the same, because the client or a statement that no replay can reach has it. */
     private boolean isTimeFixed;
@@ -468,23 +468,23 @@ public final class SessionMigration implements MigrationSession {
     // The start of a migration
 
     @Override
-    public void beforeChange() {
-        if (host.settings().onlineDdl() != OnlineDdl.OFF && !host.isJob() && !isStartingJob) {
-            host.record();
-        }
-    }
+public void beforeChange() {
+if (host.settings().onlineDdl() != OnlineDdl.OFF && !host.isJob() && !isStartingJob) {
+host.record();
+}
+}
 
-    /** Runs the ONLINE form of a statement, whose job has its own entry in the history. */
-    public <T> T startingJob(Supplier<T> start) {
-        isStartingJob = true;
-        try {
-            return start.get();
-        } finally {
-            isStartingJob = false;
-        }
-    }
+/** Runs the ONLINE form of a statement, whose job has its own entry in the history. */
+public <T> T startingJob(Supplier<T> start) {
+isStartingJob = true;
+try {
+return start.get();
+} finally {
+isStartingJob = false;
+}
+}
 
-    @Override
+@Override
     public void beforeStart(long objectId) {
         if (wouldRestage(Set.of(objectId))) {
             fallback.restage();

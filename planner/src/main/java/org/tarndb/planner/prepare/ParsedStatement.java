@@ -229,8 +229,7 @@ public final class ParsedStatement {
     private static boolean isData(Node part, boolean ofNode) {
         if (part instanceof NamedTable table) {
             String name = table.name().toString();
-            return !name.startsWith("information_schema.tarn_" + (ofNode ? "cluster" : ""))
-                    || name.endsWith(".tarn_migrations");
+return !name.startsWith("information_schema.tarn_" + (ofNode ? "cluster" : "")) || name.endsWith(".tarn_migrations");
         }
         if (part instanceof FunctionCall call) {
             String name = call.name().toString();

@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.planner.migration.SessionMigration;
 import static org.tarndb.planner.session.StatementExecutor.NO_TIMEOUT;
 
 import java.util.List;
@@ -22,7 +24,6 @@ import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.session.PlanRunner.TransactionCall;
 import org.tarndb.storage.catalog.Catalog;
@@ -42,7 +43,6 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.DdlPlan;
-import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
@@ -143,11 +143,9 @@ final class CommandSession implements SessionControl {
         int notices = session.sentNotices().position();
         write(false, body, (transaction, sql, cancellation, attempt) -> {
             if (session.settings().onlineDdl() != OnlineDdl.OFF) {
-                transaction
-                        .migrations()
-                        .migration(); // It reports the first change to the history, even a blocking one.
-            }
-            // An auto-commit statement reads one version, and no later statement depends on its reads.
+transaction.migrations().migration(); // It reports the first change to the history, even a blocking one.
+}
+// An auto-commit statement reads one version, and no later statement depends on its reads.
             transaction
                     .migrations()
                     .setOnlineDdl(onlineDdl() != OnlineDdl.OFF
@@ -203,24 +201,23 @@ final class CommandSession implements SessionControl {
     @Override
     public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
         TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) -> {
-            Job job = transaction.migrations().startJob(sql, cancellation, limit(settings), origin(), attempt);
-            if (job == null && transaction.migrations().hasChangedSharedSchema()) {
-                session.transaction().recorder().start(transaction, session.settings());
-            }
-            return Optional.ofNullable(job);
-        };
-        SessionMigration migration = session.migrationInUse();
-        return (migration == null ? write(true, ddl, start) : migration.startingJob(() -> write(true, ddl, start)))
-                .orElse(null);
-    }
+Job job = transaction.migrations().startJob(sql, cancellation, limit(settings), origin(), attempt);
+if (job == null && transaction.migrations().hasChangedSharedSchema()) {
+session.transaction().recorder().start(transaction, session.settings());
+}
+return Optional.ofNullable(job);
+};
+SessionMigration migration = session.migrationInUse();
+return (migration == null ? write(true, ddl, start) : migration.startingJob(() -> write(true, ddl, start))).orElse(null);
+}
 
-    @Override
-    public MigrationEntry.@Nullable Origin origin(TableDef table) {
-        return table.name().isTemporary() ? null : origin();
-    }
+@Override
+public MigrationEntry.@Nullable Origin origin(TableDef table) {
+return table.name().isTemporary() ? null : origin();
+}
 
-    private MigrationEntry.Origin origin() {
-        return MigrationRecorder.originOf(session.settings(), List.of(parsed.sql()));
+private MigrationEntry.Origin origin() {
+return MigrationRecorder.originOf(session.settings(), List.of(parsed.sql()));
     }
 
     @Override
@@ -228,9 +225,7 @@ final class CommandSession implements SessionControl {
         if (session.nested().isNested() || table.name().isTemporary()) {
             throw new BlockingRequiredException("The job of a partitioned table needs a session of its own.");
         }
-        return database()
-                .jobs()
-                .startStatement(table, jobs().request(false, indexName), settings, origin(), cancellation());
+        return database().jobs().startStatement(table, jobs().request(false, indexName), settings, origin(), cancellation());
     }
 
     @Override

@@ -55,14 +55,14 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-    public void record() {
-        Transaction transaction = writing();
-        if (transaction != null) {
-            session.transaction().recorder().start(transaction, settings());
-        }
-    }
+public void record() {
+Transaction transaction = writing();
+if (transaction != null) {
+session.transaction().recorder().start(transaction, settings());
+}
+}
 
-    @Override
+@Override
     public @Nullable Transaction open() {
         return session.transaction().open();
     }

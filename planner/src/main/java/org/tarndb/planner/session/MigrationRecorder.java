@@ -1,19 +1,18 @@
 package org.tarndb.planner.session;
 
 import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Passwords;
-import org.tarndb.planner.settings.SessionSettings;
-import org.tarndb.storage.catalog.UserDef;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
-import org.tarndb.txn.Transaction;
+import org.tarndb.storage.error.ErrorCode;
+import java.util.List;
 import org.tarndb.txn.ddl.MigrationEntry;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import org.tarndb.parser.Passwords;
 import org.tarndb.txn.shared.RunningMigration;
-
+import org.tarndb.planner.settings.SessionSettings;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Transaction;
+import org.tarndb.storage.catalog.UserDef;
 /**
  * The entry of a session's transaction in the history of migrations. It spans the attempts of a statement, which can
  * each have a transaction of their own. Not thread-safe.
@@ -41,8 +40,8 @@ final class MigrationRecorder {
 
     private boolean isInStatement;
 
-    /** Whether a transaction has ended during the running statement. */
-    private boolean hasEnded;
+/** Whether a transaction has ended during the running statement. */
+private boolean hasEnded;
 
     MigrationRecorder(Database database) {
         this.database = database;
@@ -51,8 +50,7 @@ final class MigrationRecorder {
     /** Describes a session and some statements, without their secrets. */
     static MigrationEntry.Origin originOf(SessionSettings settings, List<String> statements) {
         UserDef user = settings.identity().sessionUser();
-        MigrationEntry.Origin origin = new MigrationEntry.Origin(
-                user.id(), user.name(), abbreviate(settings.applicationName(), 256), List.of(), false);
+        MigrationEntry.Origin origin = new MigrationEntry.Origin(user.id(), user.name(), abbreviate(settings.applicationName(), 256), List.of(), false);
         for (String sql : statements) {
             origin = with(origin, sql);
         }
@@ -62,29 +60,23 @@ final class MigrationRecorder {
     private static MigrationEntry.Origin with(MigrationEntry.Origin origin, String sql) {
         boolean hasSecrets = Passwords.mayHaveSecrets(sql);
         List<String> texts = new ArrayList<>(origin.statements());
-        int room = MAX_LENGTH
-                - texts.stream()
-                        .mapToInt(text -> text.length() + STATEMENT_LENGTH)
-                        .sum();
+        int room = MAX_LENGTH - texts.stream().mapToInt(text -> text.length() + STATEMENT_LENGTH).sum();
         if (room > 0) {
             texts.add(abbreviate(hasSecrets ? Passwords.redact(Passwords.withoutLiterals(sql)) : sql.strip(), room));
         } else if (!texts.get(texts.size() - 1).endsWith(OMITTED)) {
             texts.add(OMITTED);
         }
-        return new MigrationEntry.Origin(
-                origin.userId(), origin.userName(), origin.applicationName(), texts, origin.hasSecrets() || hasSecrets);
+        return new MigrationEntry.Origin(origin.userId(), origin.userName(), origin.applicationName(), texts, origin.hasSecrets() || hasSecrets);
     }
 
     private static String abbreviate(String text, int length) {
-        return text.length() <= length
-                ? text
-                : text.substring(0, length - (Character.isLowSurrogate(text.charAt(length)) ? 1 : 0)) + OMITTED;
+        return text.length() <= length ? text : text.substring(0, length - (Character.isLowSurrogate(text.charAt(length)) ? 1 : 0)) + OMITTED;
     }
 
     /** Reports a statement of the client, with its text if the transaction may be or become a migration. */
     void beforeStatement(@Nullable String sql) {
         isInStatement = true;
-        hasEnded = false;
+hasEnded = false;
         if (sql == null || (!statements.isEmpty() && sql.equals(statements.get(statements.size() - 1)))) {
             return;
         }
@@ -108,16 +100,16 @@ final class MigrationRecorder {
             MigrationEntry.Origin described = originOf(settings, statements);
             running = database.migrations().start(described, transaction.state().cancellation());
             origin = described;
-        }
-        attach(transaction);
+}
+attach(transaction);
     }
 
     /** Reports the transaction of a statement, which may be that of another attempt. */
     void attach(Transaction transaction) {
         if (running != null && !transaction.isRecorded()) {
-            transaction.setRecorded(running);
-        }
-    }
+transaction.setRecorded(running);
+}
+}
 
     void onError(TarnException cause) {
         if (running != null && cause.code() != ErrorCode.TRANSACTION_ABORTED) {
@@ -132,8 +124,8 @@ final class MigrationRecorder {
      * @param succeeded whether any earlier error has been overcome
      */
     void afterStatement(@Nullable Transaction open, boolean isInBlock, boolean succeeded) {
-        isInStatement = false;
-        if (open == null && (hasEnded || !isInBlock)) {
+isInStatement = false;
+if (open == null && (hasEnded || !isInBlock)) {
             onEnd();
         } else if (succeeded) {
             error = null;
@@ -149,7 +141,7 @@ final class MigrationRecorder {
     /** Reports the end of a transaction. A running statement may still try again in another. */
     void onEnd() {
         if (isInStatement) {
-            hasEnded = true;
+hasEnded = true;
             return;
         }
         RunningMigration ended = running;

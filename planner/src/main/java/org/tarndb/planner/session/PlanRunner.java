@@ -348,8 +348,8 @@ record PlanRunner(
             for (int attempt = 1; ; attempt++) {
                 try {
                     if (writer != null) {
-                        transaction.recorder().attach(current);
-                        transaction.countEffect();
+transaction.recorder().attach(current);
+transaction.countEffect();
                         if (current.isReadOnlyNow()
                                 || (isImplicit && transaction.modes().becameReadOnly())) {
                             validator.requireWritable(current, writer);

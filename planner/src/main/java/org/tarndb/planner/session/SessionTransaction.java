@@ -70,7 +70,7 @@ final class SessionTransaction implements TransactionModes.State {
     private final Savepoints savepoints;
     private final SessionReadViews views;
     private final RelationLocks relationLocks;
-    private final MigrationRecorder recorder;
+private final MigrationRecorder recorder;
     /** Null until the session uses {@code online_ddl}. */
     private @Nullable SessionMigration migration;
     /** The ON COMMIT actions of temporary tables, by table ID. */
@@ -127,7 +127,7 @@ final class SessionTransaction implements TransactionModes.State {
         this.activity = new SessionActivity(database.activity());
         this.modes = new TransactionModes(this, warnings);
         this.recorder = new MigrationRecorder(database);
-        this.savepoints = new Savepoints(this, retained);
+this.savepoints = new Savepoints(this, retained);
         this.views = new SessionReadViews(database, this, modes);
         this.relationLocks = new RelationLocks(database, this, modes, locks);
     }
@@ -153,10 +153,10 @@ final class SessionTransaction implements TransactionModes.State {
     }
 
     MigrationRecorder recorder() {
-        return recorder;
-    }
+return recorder;
+}
 
-    // Transitions
+// Transitions
 
     private void moveTo(Block next, @Nullable TarnException cause) {
         assert (next == Block.FAILED) == (cause != null);
@@ -220,7 +220,7 @@ final class SessionTransaction implements TransactionModes.State {
      * none, which releases the locks.
      */
     void failBlock(TarnException error) {
-        recorder.onError(error);
+recorder.onError(error);
         moveTo(Block.FAILED, hasFailed() ? blockFailure : error);
         if (savepoints.isEmpty()) {
             end(detach());
@@ -236,7 +236,7 @@ final class SessionTransaction implements TransactionModes.State {
 
     /** Rolls back after a failed replay. A client that controls the transaction must still end it. */
     void abort(TarnException error) {
-        recorder.onError(error);
+recorder.onError(error);
         end(detach());
         if (block != Block.NONE || (!autoCommit && !error.code().isTransactionRollback())) {
             moveTo(Block.FAILED, error);
@@ -247,7 +247,7 @@ final class SessionTransaction implements TransactionModes.State {
 
     /** Updates the state if an error has ended the transaction. Must be called after every failed statement. */
     void afterError(TarnException error) {
-        recorder.onError(error);
+recorder.onError(error);
         Transaction transaction = open;
         // Such an error can arise outside the transaction, from an explicit lock, planning or a query.
         boolean fatal = error.code().isTransactionRollback() && isOpen();
@@ -294,29 +294,29 @@ final class SessionTransaction implements TransactionModes.State {
                 migration.beforeCommit(() -> deferredWork.accept(cancellation), cancellation);
             }
         } catch (RuntimeException | Error e) {
-            if (e instanceof TarnException error) {
-                recorder.onError(error);
-            }
-            rollback();
-            throw e;
-        } finally {
-            unit = before;
+if (e instanceof TarnException error) {
+recorder.onError(error);
+}
+rollback();
+throw e;
+} finally {
+unit = before;
         }
     }
 
     /** Commits a transaction. After a failure, the caller must roll back. */
     void commit(Transaction transaction, Cancellation cancellation) {
         try {
-            beforeCommit(transaction, cancellation);
-            transaction.commitCancellable(cancellation);
-        } catch (TarnException e) {
-            recorder.onError(e);
-            throw e;
-        }
-        if (transaction.isRecorded()) {
-            recorder.onCommit();
-        }
-        commitCount++;
+beforeCommit(transaction, cancellation);
+transaction.commitCancellable(cancellation);
+} catch (TarnException e) {
+recorder.onError(e);
+throw e;
+}
+if (transaction.isRecorded()) {
+recorder.onCommit();
+}
+commitCount++;
     }
 
     long commitCount() {
@@ -351,8 +351,8 @@ final class SessionTransaction implements TransactionModes.State {
             transaction.rollback();
         }
         locks.releaseTransactionLocksAfter(0);
-        recorder.onEnd();
-    }
+recorder.onEnd();
+}
 
     private @Nullable Transaction detach() {
         savepoints.keep(0); // First, because it can fail if the heap is exhausted.
@@ -606,7 +606,7 @@ final class SessionTransaction implements TransactionModes.State {
             transaction = beginNew();
             transaction.register();
             open = transaction;
-            recorder.attach(transaction);
+recorder.attach(transaction);
             recordStart();
         }
         return transaction;

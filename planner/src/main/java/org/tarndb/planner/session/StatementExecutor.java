@@ -1,11 +1,11 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.Rollback;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.Commit;
-import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
@@ -108,7 +108,7 @@ final class StatementExecutor {
                 : null;
         Cancellation.Registration timer = null;
         Result result = null;
-        boolean isFromClient = caller == null && !stack.isReplaying();
+boolean isFromClient = caller == null && !stack.isReplaying();
         try {
             // 1. Check the login, bind the parameters and start the timeout.
             if (login != null) {
@@ -127,14 +127,11 @@ final class StatementExecutor {
             }
             SessionMigration migration = migrationInUse.get();
             if (isFromClient) {
-                Statement node = statement.parsed().statement();
-                boolean isListed = migration != null
-                        && !(node instanceof Commit)
-                        && !(node instanceof Rollback
-                                && transaction.savepoints().isEmpty());
-                transaction.recorder().beforeStatement(isListed ? statement.sql() : null);
-            }
-            boolean online = migration != null && migration.choice().mayStage();
+Statement node = statement.parsed().statement();
+boolean isListed = migration != null && !(node instanceof Commit) && !(node instanceof Rollback && transaction.savepoints().isEmpty());
+transaction.recorder().beforeStatement(isListed ? statement.sql() : null);
+}
+boolean online = migration != null && migration.choice().mayStage();
             if (online && PlanRunner.mayBeStage(statement.planned().executable())) {
                 // Row estimates decide whether it becomes a stage, and a stage analyzes the syntax tree again.
                 statement.useCustomPlan(cancellation);
@@ -197,9 +194,9 @@ final class StatementExecutor {
             throw redact(e, statement);
         } finally {
             if (isFromClient) {
-                transaction.recorder().afterStatement(transaction.open(), transaction.hasBegun(), result != null);
-            }
-            if (timer != null || log != null) {
+transaction.recorder().afterStatement(transaction.open(), transaction.hasBegun(), result != null);
+}
+if (timer != null || log != null) {
                 result = closeAfter(closeAfter(result, timer), log);
             }
         }

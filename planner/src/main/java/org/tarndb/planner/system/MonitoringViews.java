@@ -110,7 +110,7 @@ final class MonitoringViews {
                 cluster(),
                 database(),
                 MigrationsView.create(database),
-                indexProgress(),
+indexProgress(),
                 ActivityView.create());
     }
 

@@ -88,12 +88,9 @@ class RestorePointTest {
     }
 
     private void open(Path directory) {
-        EncryptionKey key = files.key();
+EncryptionKey key = files.key();
         perform(() -> {
-            engine = new SqlEngine(
-                    Database.open(
-                            directory, key == null ? env() : KeyFile.unlockOrCreate(env(), directory, key), options),
-                    () -> {});
+            engine = new SqlEngine(Database.open(directory, key == null ? env() : KeyFile.unlockOrCreate(env(), directory, key), options), () -> {});
             client = new Client(engine);
         });
     }
@@ -136,17 +133,8 @@ class RestorePointTest {
         files.encrypted(encrypted);
         open(DIRECTORY);
         run(TABLE, ROWS, "CREATE INDEX ON t (v)", "CREATE TABLE gone AS SELECT 'lost' AS a", "CREATE TABLE idle ()");
-        run(
-                "CREATE TYPE mood AS ENUM ('a')",
-                "CREATE TABLE moods AS SELECT 'a'::mood AS m",
-                "COMMENT ON TABLE t IS 'x'");
-        run(
-                "SET online_ddl = prefer",
-                "BEGIN",
-                "ALTER TABLE t DROP s",
-                "UPDATE t SET v = 0",
-                "DROP TABLE gone",
-                "COMMIT");
+        run("CREATE TYPE mood AS ENUM ('a')", "CREATE TABLE moods AS SELECT 'a'::mood AS m", "COMMENT ON TABLE t IS 'x'");
+        run("SET online_ddl = prefer", "BEGIN", "ALTER TABLE t DROP s", "UPDATE t SET v = 0", "DROP TABLE gone", "COMMIT");
         run("ALTER TABLE t ALTER v TYPE text USING 'x' || id ONLINE", "DROP TYPE mood CASCADE");
         run("SET online_ddl = off", "DELETE FROM t WHERE id > 1", "CREATE SCHEMA later", "CREATE VIEW w AS TABLE t");
         List<String> definitions = definitions();
@@ -194,10 +182,8 @@ class RestorePointTest {
                 "SELECT id, outcome, error_code, csn_after - csn_before, restore_point_until IS NOT NULL" + VIEW);
         check(
                 "[[tarn, app, DELETE FROM t WHERE id = 1], [tarn, app, UPDATE t SET v = id ONLINE]]",
-                "SELECT user_name, application_name, statements[CASE id WHEN 1 THEN 2 ELSE 1 END]" + VIEW
-                        + " WHERE id IN (1, 6)");
-        RestorePoint build =
-                Objects.requireNonNull(engine.database().migrations().restorePoint(5));
+                "SELECT user_name, application_name, statements[CASE id WHEN 1 THEN 2 ELSE 1 END]" + VIEW + " WHERE id IN (1, 6)");
+        RestorePoint build = Objects.requireNonNull(engine.database().migrations().restorePoint(5));
         assertEquals(0, build.before().tables().iterator().next().indexes().size());
         assertEquals(1, build.after().tables().iterator().next().indexes().size());
     }
@@ -223,8 +209,7 @@ class RestorePointTest {
         long csn = engine.database().status().tipCsn();
         perform(() -> {
             Client other = new Client(engine);
-            assertEquals(
-                    "[[running, null, null]]", other.text("SELECT outcome, csn_after, restore_point_until" + VIEW));
+            assertEquals("[[running, null, null]]", other.text("SELECT outcome, csn_after, restore_point_until" + VIEW));
             other.fails(ErrorCode.VERSION_NOT_AVAILABLE, "SELECT * FROM t AS OF CSN " + csn);
         });
         journal.release();
@@ -242,16 +227,14 @@ class RestorePointTest {
             files = new SimulatedFileSystem();
             create();
             files.cutPowerAt(files.changes() + cut);
-            start(() -> List.of("BEGIN", "ALTER TABLE t DROP s", "UPDATE t SET v = 0", "COMMIT")
-                    .forEach(client::outcome));
+            start(() -> List.of("BEGIN", "ALTER TABLE t DROP s", "UPDATE t SET v = 0", "COMMIT").forEach(client::outcome));
             cutPower(cut);
             perform(() -> {
                 String entry = client.text("SELECT outcome, error_code, restore_point_until IS NOT NULL" + VIEW);
                 seen.add(entry);
                 boolean committed = entry.contains("committed");
                 assertEquals(committed ? "[[1, 0]]" : "[[1, 1, row 1]]", client.text("SELECT * FROM t WHERE id = 1"));
-                assertTrue(!committed
-                        || client.text("SELECT sum(v)" + asOf("t", "before", 1)).equals("[[820]]"));
+                assertTrue(!committed || client.text("SELECT sum(v)" + asOf("t", "before", 1)).equals("[[820]]"));
             });
         }
         assertEquals(Set.of("[]", "[[failed, 57P01, false]]", "[[committed, null, true]]"), seen);
@@ -336,11 +319,7 @@ class RestorePointTest {
         run("CREATE TABLE t (id int PRIMARY KEY, a text, b text) WITH (engine = '" + engineName + "')");
         run("INSERT INTO t SELECT i, 'Dropped!', 'Replaced' FROM generate_series(1, " + rows + ") i");
         run("CREATE TABLE u AS SELECT 'Vanished'::text AS s", "VACUUM", "SET DATABASE retention '1 hour'");
-        run(
-                "SET online_ddl = prefer",
-                "ALTER TABLE t DROP a",
-                "DROP TABLE u",
-                "UPDATE t SET b = 'new' WHERE b = 'Replaced' ONLINE");
+        run("SET online_ddl = prefer", "ALTER TABLE t DROP a", "DROP TABLE u", "UPDATE t SET b = 'new' WHERE b = 'Replaced' ONLINE");
         List<String> values = List.of("Dropped!", "Replaced", "Vanished");
         run("VACUUM FULL");
         assertEquals(values, values.stream().filter(this::isOnDisk).toList());
@@ -362,13 +341,7 @@ class RestorePointTest {
         run("SET SESSION AUTHORIZATION o", TABLE, ROWS, "GRANT SELECT ON t TO r", "GRANT SELECT (id, s) ON t TO c");
         run("CREATE TABLE g AS TABLE t", "CREATE TABLE p AS TABLE t", "GRANT SELECT ON g, p TO r");
         run("ALTER TABLE p ENABLE ROW LEVEL SECURITY", "CREATE POLICY few ON p USING (v < 3)");
-        run(
-                "SET online_ddl = prefer",
-                "BEGIN",
-                "ALTER TABLE t DROP s",
-                "DROP TABLE g",
-                "ALTER TABLE p DROP s",
-                "COMMIT");
+        run("SET online_ddl = prefer", "BEGIN", "ALTER TABLE t DROP s", "DROP TABLE g", "ALTER TABLE p DROP s", "COMMIT");
         check("[[40]]", "SELECT count(s)" + asOf("g", "before", 1));
         check("[[true]]", "SELECT statements IS NOT NULL" + VIEW);
 

@@ -51,14 +51,14 @@ public final class AccessControl {
     }
 
     AddressMap<Acl> acls() {
-        return acls;
-    }
+return acls;
+}
 
-    AccessControl withAcls(AddressMap<Acl> changed) {
-        return new AccessControl(shared, databaseOid, changed);
-    }
+AccessControl withAcls(AddressMap<Acl> changed) {
+return new AccessControl(shared, databaseOid, changed);
+}
 
-    public SharedCatalog shared() {
+public SharedCatalog shared() {
         return shared;
     }
 

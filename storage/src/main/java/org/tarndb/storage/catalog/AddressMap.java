@@ -1,13 +1,13 @@
 package org.tarndb.storage.catalog;
 
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.IdMap;
 
@@ -72,19 +72,19 @@ record AddressMap<V>(IdMap<Map<ObjectAddress, V>> byId) {
         return new AddressMap<>(byId.with(id, entries.isEmpty() ? null : entries));
     }
 
-    /** Returns the IDs whose entries may differ in another map. */
-    List<Long> idsNotSharedWith(AddressMap<V> other) {
-        return Stream.concat(byId.idsNotIn(other.byId).stream(), other.byId.idsNotIn(byId).stream())
-                .toList();
-    }
 
-    /** Returns a copy in which some IDs have only the specified entries. */
-    AddressMap<V> replace(Set<Long> ids, Map<ObjectAddress, V> entries) {
-        AddressMap<V> changed = this;
-        AddressMap<V> replacements = of(entries);
-        for (long id : ids) {
-            changed = changed.with(id, replacements.entriesOf(id));
-        }
-        return changed;
+/** Returns the IDs whose entries may differ in another map. */
+List<Long> idsNotSharedWith(AddressMap<V> other) {
+    return Stream.concat(byId.idsNotIn(other.byId).stream(), other.byId.idsNotIn(byId).stream()).toList();
+}
+
+/** Returns a copy in which some IDs have only the specified entries. */
+AddressMap<V> replace(Set<Long> ids, Map<ObjectAddress, V> entries) {
+    AddressMap<V> changed = this;
+    AddressMap<V> replacements = of(entries);
+    for (long id : ids) {
+        changed = changed.with(id, replacements.entriesOf(id));
     }
+    return changed;
+}
 }

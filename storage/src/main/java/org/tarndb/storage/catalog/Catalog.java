@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.tree.IdMap;
+import java.util.Set;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.StoredAs;
-import org.tarndb.storage.tree.IdMap;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
 
@@ -75,9 +75,9 @@ public final class Catalog implements NameSource {
     /** A token that only catalogs with {@linkplain #hasSameDefinitions the same definitions} share. */
     private volatile Object definitions = new Object();
     /** The last argument and result of {@link #withUnusableIndexes}. */
-    private volatile Map.@Nullable Entry<Set<Long>, Catalog> withoutIndexes;
+private volatile Map.@Nullable Entry<Set<Long>, Catalog> withoutIndexes;
 
-    /** The last result of {@link #after}. */
+/** The last result of {@link #after}. */
     private volatile @Nullable Successor successor;
 
     /** A function that returns equivalent results for the same catalog, and has no other effect. */
@@ -200,73 +200,62 @@ public final class Catalog implements NameSource {
     }
 
     /** Returns the ID of the shadow table that holds the history of migrations, or 0 if there has been none. */
-    public long historyId() {
-        return graph.migrations().historyId();
-    }
+public long historyId() {
+return graph.migrations().historyId();
+}
 
-    /** Returns the restore points in commit order, including any that have expired but are not released yet. */
-    public List<RestorePoint> restorePoints() {
-        return graph.migrations().points();
-    }
+/** Returns the restore points in commit order, including any that have expired but are not released yet. */
+public List<RestorePoint> restorePoints() {
+return graph.migrations().points();
+}
 
-    public Catalog withMigrations(long historyId, List<RestorePoint> points) {
-        ObjectGraph changed =
-                graph.withStorage(graph.shadows(), new ObjectGraph.Migrations(historyId, List.copyOf(points)));
-        return new Catalog(schemas, changed, lastObjectId, properties, publications, comments, access, streams);
-    }
+public Catalog withMigrations(long historyId, List<RestorePoint> points) {
+ObjectGraph changed = graph.withStorage(graph.shadows(), new ObjectGraph.Migrations(historyId, List.copyOf(points)));
+return new Catalog(schemas, changed, lastObjectId, properties, publications, comments, access, streams);
+}
 
-    /** Returns whether a shadow table holds the history of migrations, or belongs to a restore point. */
-    public boolean isOfMigrations(TableDef shadow) {
-        return shadow.id() == historyId() || RestorePoint.owns(shadow);
-    }
+/** Returns whether a shadow table holds the history of migrations, or belongs to a restore point. */
+public boolean isOfMigrations(TableDef shadow) {
+return shadow.id() == historyId() || RestorePoint.owns(shadow);
+}
 
-    /** Returns a copy without shadow tables, restore points and the change log. Takes constant time. */
-    public Catalog definitionsOnly() {
-        return withDefinitions(rest(), graph, comments, access.acls());
-    }
+/** Returns a copy without shadow tables, restore points and the change log. Takes constant time. */
+public Catalog definitionsOnly() {
+return withDefinitions(rest(), graph, comments, access.acls());
+}
 
-    /** Returns a catalog that has only the specified definitions. */
-    Catalog withDefinitions(
-            CatalogDifference.Rest rest, ObjectGraph objects, AddressMap<String> newComments, AddressMap<Acl> acls) {
-        return new Catalog(
-                rest.schemas() instanceof NavigableMap<String, Long> sorted ? sorted : new TreeMap<>(rest.schemas()),
-                objects.withStorage(IdMap.empty(), ObjectGraph.Migrations.NONE),
-                lastObjectId,
-                rest.properties(),
-                rest.publications(),
-                newComments,
-                rest.access().withAcls(acls),
-                new ChangeStreams(rest.streamed(), 0, 0, false));
-    }
+/** Returns a catalog that has only the specified definitions. */
+Catalog withDefinitions(CatalogDifference.Rest rest, ObjectGraph objects, AddressMap<String> newComments, AddressMap<Acl> acls) {
+return new Catalog(rest.schemas() instanceof NavigableMap<String, Long> sorted ? sorted : new TreeMap<>(rest.schemas()), objects.withStorage(IdMap.empty(), ObjectGraph.Migrations.NONE), lastObjectId, rest.properties(), rest.publications(), newComments, rest.access().withAcls(acls), new ChangeStreams(rest.streamed(), 0, 0, false));
+}
 
-    CatalogDifference.Rest rest() {
-        return new CatalogDifference.Rest(
-                schemas, properties, publications, streams.publications(), access.withAcls(AddressMap.of(Map.of())));
-    }
+CatalogDifference.Rest rest() {
+return new CatalogDifference.Rest(schemas, properties, publications, streams.publications(), access.withAcls(AddressMap.of(Map.of())));
+}
 
-    ObjectGraph graph() {
-        return graph;
-    }
+ObjectGraph graph() {
+return graph;
+}
 
-    AddressMap<String> commentMap() {
-        return comments;
-    }
+AddressMap<String> commentMap() {
+return comments;
+}
 
-    /** Returns a catalog in which queries cannot use the indexes of some tables. Reuses the previous result. */
-    public Catalog withUnusableIndexes(Set<Long> tableIds) {
-        Map.Entry<Set<Long>, Catalog> known = withoutIndexes;
-        if (known == null || !known.getKey().equals(tableIds)) {
-            Catalog result = this;
-            for (long id : tableIds) {
-                result = result.withIndexState(id, IndexState.BUILDING, index -> true);
-            }
-            known = Map.entry(Set.copyOf(tableIds), result);
-            withoutIndexes = known;
-        }
-        return known.getValue();
-    }
+/** Returns a catalog in which queries cannot use the indexes of some tables. Reuses the previous result. */
+public Catalog withUnusableIndexes(Set<Long> tableIds) {
+Map.Entry<Set<Long>, Catalog> known = withoutIndexes;
+if (known == null || !known.getKey().equals(tableIds)) {
+Catalog result = this;
+for (long id : tableIds) {
+result = result.withIndexState(id, IndexState.BUILDING, index -> true);
+}
+known = Map.entry(Set.copyOf(tableIds), result);
+withoutIndexes = known;
+}
+return known.getValue();
+}
 
-    /** Returns the {@link #tables} followed by the {@link #shadows}. */
+/** Returns the {@link #tables} followed by the {@link #shadows}. */
     public Collection<TableDef> storedTables() {
         return graph.shadows().isEmpty()
                 ? tables()
@@ -299,21 +288,18 @@ public final class Catalog implements NameSource {
             }
         }
         return other.idsNotSharedWith(this).stream().allMatch(id -> object(id) != null)
-                && backfillShadows().isEmpty()
-                && other.backfillShadows().isEmpty()
+                && backfillShadows().isEmpty() && other.backfillShadows().isEmpty()
                 && schemas.equals(other.schemas)
                 && properties.equals(other.properties)
                 && hasSameCommentsAndPrivileges(other);
     }
 
     /** Returns the {@link #shadows} of unfinished backfills. */
-    public List<TableDef> backfillShadows() {
-        return shadows().stream()
-                .filter(shadow -> !streams.ownsTable(shadow.id()) && !isOfMigrations(shadow))
-                .toList();
-    }
+public List<TableDef> backfillShadows() {
+return shadows().stream().filter(shadow -> !streams.ownsTable(shadow.id()) && !isOfMigrations(shadow)).toList();
+}
 
-    public boolean hasSameCommentsAndPrivileges(Catalog other) {
+public boolean hasSameCommentsAndPrivileges(Catalog other) {
         return comments.hasSameEntries(other.comments) && access.hasSameEntries(other.access);
     }
 

@@ -27,9 +27,7 @@ public final class CatalogCodec {
             @Stored(8) List<Long> schemaIds,
             @Stored(9) Map<Long, List<String>> arrayNames,
             @Stored(10) List<TableDef> shadows,
-            @Stored(value = 102, nullable = true) @Nullable ChangeStreams streams,
-            @Stored(104) long historyId,
-            @Stored(105) List<RestorePoint.StoredPoint> restorePoints)
+            @Stored(value = 102, nullable = true) @Nullable ChangeStreams streams, @Stored(104) long historyId, @Stored(105) List<RestorePoint.StoredPoint> restorePoints)
             implements Supplier<Catalog> {
         StoredCatalog(Catalog catalog) {
             this(
@@ -43,9 +41,7 @@ public final class CatalogCodec {
                     catalog.schemas().stream().map(catalog::schemaId).toList(),
                     catalog.irregularArrayNames(),
                     catalog.shadows(),
-                    catalog.streams().equals(ChangeStreams.NONE) ? null : catalog.streams(),
-                    catalog.historyId(),
-                    RestorePoint.encode(catalog));
+                    catalog.streams().equals(ChangeStreams.NONE) ? null : catalog.streams(), catalog.historyId(), RestorePoint.encode(catalog));
         }
 
         @Override
@@ -69,8 +65,8 @@ public final class CatalogCodec {
                     AddressMap.of(comments),
                     access,
                     Objects.requireNonNullElse(streams, ChangeStreams.NONE));
-            return catalog.withMigrations(historyId, RestorePoint.decode(restorePoints, catalog));
-        }
+return catalog.withMigrations(historyId, RestorePoint.decode(restorePoints, catalog));
+}
     }
 
     private CatalogCodec() {}

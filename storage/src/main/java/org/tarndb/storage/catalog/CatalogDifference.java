@@ -1,17 +1,16 @@
 package org.tarndb.storage.catalog;
 
+import java.util.SortedMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
+import org.tarndb.storage.format.Stored;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.format.Stored;
-
 /**
  * The stored form of an earlier catalog, given a newer one.
  *
@@ -27,21 +26,14 @@ record CatalogDifference(
         @Stored(5) Map<ObjectAddress, Acl> acls,
         @Stored(value = 6, nullable = true) @Nullable Rest rest) {
 
-    /** @param access the users and databases, without access control lists */
-    record Rest(
-            @Stored(1) SortedMap<String, Long> schemas,
-            @Stored(2) SortedMap<String, String> properties,
-            @Stored(3) SortedMap<String, PublicationDef> publications,
-            @Stored(4) SortedMap<String, LogicalPublication> streamed,
-            @Stored(5) AccessControl access) {
-        boolean isSameAs(Rest other) {
-            return schemas.equals(other.schemas)
-                    && properties.equals(other.properties)
-                    && publications.equals(other.publications)
-                    && streamed.equals(other.streamed)
-                    && access.hasSameEntries(other.access);
-        }
-    }
+/** @param access the users and databases, without access control lists */
+record Rest(@Stored(1) SortedMap<String, Long> schemas, @Stored(2) SortedMap<String, String> properties, @Stored(3) SortedMap<String, PublicationDef> publications,
+@Stored(4) SortedMap<String, LogicalPublication> streamed, @Stored(5) AccessControl access) {
+boolean isSameAs(Rest other) {
+return schemas.equals(other.schemas) && properties.equals(other.properties) && publications.equals(other.publications)
+&& streamed.equals(other.streamed) && access.hasSameEntries(other.access);
+}
+}
 
     /** Compares two catalogs in time proportional to what they do not share. */
     static CatalogDifference between(Catalog earlier, Catalog newer) {
@@ -63,14 +55,13 @@ record CatalogDifference(
             acls.putAll(earlier.access().acls().entriesOf(id));
         }
         Rest rest = earlier.rest().isSameAs(newer.rest()) ? null : earlier.rest();
-        return new CatalogDifference(ids, objects, arrayNames, comments, acls, rest);
+return new CatalogDifference(ids, objects, arrayNames, comments, acls, rest);
     }
 
     Catalog applyTo(Catalog newer) {
-        return newer.withDefinitions(
-                Objects.requireNonNullElse(rest, newer.rest()),
-                newer.graph().replace(ids, objects, arrayNames),
-                newer.commentMap().replace(ids, comments),
-                newer.access().acls().replace(ids, acls));
+        return newer.withDefinitions(Objects.requireNonNullElse(rest, newer.rest()),
+                        newer.graph().replace(ids, objects, arrayNames),
+                        newer.commentMap().replace(ids, comments),
+                        newer.access().acls().replace(ids, acls));
     }
 }

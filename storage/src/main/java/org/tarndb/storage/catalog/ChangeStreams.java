@@ -58,6 +58,8 @@ public record ChangeStreams(
                 .orElse(0);
     }
 
+    
+
     public ChangeStreams withCapturing(boolean value) {
         return new ChangeStreams(publications, logId, secondLogId, value);
     }

@@ -32,20 +32,20 @@ public enum DatabaseProperty {
     },
 
     /** How long the restore point of a migration is kept, as a day-time interval. */
-    RESTORE_POINT_RETENTION {
-        @Override
-        public String validate(String text) {
-            return OptionValues.requireDuration(name(), text);
-        }
-    },
-    /** The space that all restore points may use together. */
-    MAX_RESTORE_POINT_SIZE {
-        @Override
-        public String validate(String text) {
-            return OptionValues.requireSize(name(), text, 1 << 20);
-        }
-    },
-    /** The backup repository that receives the journal records. Archiving is off without it. */
+RESTORE_POINT_RETENTION {
+@Override
+public String validate(String text) {
+return OptionValues.requireDuration(name(), text);
+}
+},
+/** The space that all restore points may use together. */
+MAX_RESTORE_POINT_SIZE {
+@Override
+public String validate(String text) {
+return OptionValues.requireSize(name(), text, 1 << 20);
+}
+},
+/** The backup repository that receives the journal records. Archiving is off without it. */
     ARCHIVE,
 
     /** The name of the object store that holds the archive. */

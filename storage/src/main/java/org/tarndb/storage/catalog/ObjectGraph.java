@@ -1,10 +1,10 @@
 package org.tarndb.storage.catalog;
 
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.IdMap;
@@ -27,12 +27,11 @@ record ObjectGraph(
         IdMap<List<ForeignKeyReference>> references,
         IdMap<TableDef> altered,
         IdMap<TableDef> deferring,
-        IdMap<TableDef> shadows,
-        Migrations migrations) {
-    /** The shadow table with the history of migrations, or 0, and the restore points in commit order. */
-    record Migrations(long historyId, List<RestorePoint> points) {
-        static final Migrations NONE = new Migrations(0, List.of());
-    }
+        IdMap<TableDef> shadows, Migrations migrations) {
+/** The shadow table with the history of migrations, or 0, and the restore points in commit order. */
+record Migrations(long historyId, List<RestorePoint> points) {
+static final Migrations NONE = new Migrations(0, List.of());
+}
 
     /** Creates a graph. {@code arrayNames} holds the result of {@link Catalog#irregularArrayNames}. */
     static ObjectGraph of(List<SchemaObject> objects, Map<Long, List<String>> arrayNames) {
@@ -45,23 +44,22 @@ record ObjectGraph(
                 IdMap.empty(),
                 IdMap.empty(),
                 IdMap.empty(),
-                IdMap.empty(),
-                Migrations.NONE);
-        return graph.withAll(objects, arrayNames);
-    }
+                IdMap.empty(), Migrations.NONE);
+return graph.withAll(objects, arrayNames);
+}
 
-    /** Returns a copy in which the only objects with some IDs are the specified ones. */
-    ObjectGraph replace(Set<Long> ids, List<SchemaObject> objects, Map<Long, List<String>> arrayNames) {
-        ObjectGraph graph = this;
-        for (long id : ids) {
-            graph = graph.with(id, null);
-        }
-        return graph.withAll(objects, arrayNames);
-    }
+/** Returns a copy in which the only objects with some IDs are the specified ones. */
+ObjectGraph replace(Set<Long> ids, List<SchemaObject> objects, Map<Long, List<String>> arrayNames) {
+ObjectGraph graph = this;
+for (long id : ids) {
+graph = graph.with(id, null);
+}
+return graph.withAll(objects, arrayNames);
+}
 
-    private ObjectGraph withAll(List<SchemaObject> objects, Map<Long, List<String>> arrayNames) {
-        ObjectGraph graph = this;
-        // The second pass completes the outlines that refer to later objects.
+private ObjectGraph withAll(List<SchemaObject> objects, Map<Long, List<String>> arrayNames) {
+ObjectGraph graph = this;
+// The second pass completes the outlines that refer to later objects.
         for (int pass = 0; pass < 2; pass++) {
             for (SchemaObject object : objects) {
                 List<String> arrays = arrayNames.getOrDefault(object.id(), List.of());
@@ -157,16 +155,15 @@ record ObjectGraph(
                                                         trigger.deferral().isDeferrable())
                                 ? table
                                 : null),
-                shadows.with(id, null),
-                migrations);
+                shadows.with(id, null), migrations);
     }
 
     ObjectGraph withShadow(TableDef table) {
-        return withStorage(shadows.with(table.id(), table), migrations);
-    }
+return withStorage(shadows.with(table.id(), table), migrations);
+}
 
-    ObjectGraph withStorage(IdMap<TableDef> newShadows, Migrations newMigrations) {
-        return new ObjectGraph(
+ObjectGraph withStorage(IdMap<TableDef> newShadows, Migrations newMigrations) {
+return new ObjectGraph(
                 outlines,
                 names,
                 dependents,
@@ -174,9 +171,7 @@ record ObjectGraph(
                 embedders,
                 references,
                 altered,
-                deferring,
-                newShadows,
-                newMigrations);
+                deferring, newShadows, newMigrations);
     }
 
     private IdMap<List<ForeignKeyReference>> referencesWith(long id, @Nullable SchemaObject object) {

@@ -3,7 +3,6 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.storage.format.Stored;
-
 /**
  * The definitions, and the affected tables, as they were just before and just after the commit of a migration. The
  * catalogs share all other objects with the database's. Immutable. See docs/internals/migrations.md.
@@ -19,10 +18,7 @@ public record RestorePoint(long migrationId, long csn, long micros, Catalog befo
      * A table whose rows are kept. The two IDs name shadow tables, and are equal if the migration has changed no row. A
      * version without rows has no shadow table.
      */
-    public record Table(
-            @Stored(1) long id,
-            @Stored(2) long beforeId,
-            @Stored(3) long afterId) {}
+    public record Table(@Stored(1) long id, @Stored(2) long beforeId, @Stored(3) long afterId) {}
 
     /** The form in a stored catalog. Each catalog is described by its difference from the next newer one. */
     record StoredPoint(

@@ -95,11 +95,11 @@ public final class FileJournal implements Journal {
     }
 
     @Override
-    public void startNewFile() {
-        worker.endSegment();
-    }
+public void startNewFile() {
+worker.endSegment();
+}
 
-    @Override
+@Override
     public long sizeBytes() {
         return worker.sizeBytes();
     }

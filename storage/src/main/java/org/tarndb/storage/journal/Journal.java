@@ -75,9 +75,9 @@ public interface Journal extends AutoCloseable {
     void releaseUpTo(long csn);
 
     /** Starts a new file with the next record, so that a later {@link #releaseUpTo} deletes all earlier records. */
-    default void startNewFile() {}
+default void startNewFile() {}
 
-    /** Returns the number of bytes that recovery would read, for use in scheduling checkpoints. */
+/** Returns the number of bytes that recovery would read, for use in scheduling checkpoints. */
     long sizeBytes();
 
     /**

@@ -71,10 +71,10 @@ final class JournalWorker {
     }
 
     void endSegment() {
-        segments.endSegment();
-    }
+segments.endSegment();
+}
 
-    JournalStatistics statistics() {
+JournalStatistics statistics() {
         return statistics;
     }
 

@@ -32,7 +32,7 @@ final class SegmentSequence implements AutoCloseable {
     /** Volatile because other threads can change it. */
     private volatile long segmentBytes;
 
-    private volatile boolean isEnding;
+private volatile boolean isEnding;
 
     /** Completed segments, oldest first. The newest segment is kept even if released, to continue the numbering. */
     private final Deque<SegmentInfo> completed;
@@ -136,21 +136,20 @@ final class SegmentSequence implements AutoCloseable {
     }
 
     /** Makes the current segment count as full. Thread-safe. */
-    void endSegment() {
-        isEnding = true;
-    }
+void endSegment() {
+isEnding = true;
+}
 
-    /** Returns whether the current segment has reached its size limit. */
+/** Returns whether the current segment has reached its size limit. */
     boolean isFull() {
-        return current != null
-                && (current.size() >= segmentBytes || (isEnding && current.size() > JournalLayout.headerBytes(files)));
+        return current != null && (current.size() >= segmentBytes || (isEnding && current.size() > JournalLayout.headerBytes(files)));
     }
 
     /** Returns the current segment, creating one if necessary. */
     SegmentWriter forAppend(long csn) {
         if (current == null) {
             isEnding = false;
-            nextFirstCsn = nextFirstCsn == 0 ? csn : nextFirstCsn;
+nextFirstCsn = nextFirstCsn == 0 ? csn : nextFirstCsn;
             SegmentHeader header = new SegmentHeader(
                     databaseId, lastSequence + 1, nextFirstCsn, env.entropy().nextLong(), lastSalt, lastEnd, lastCsn);
             current = SegmentWriter.create(files, directory, header);

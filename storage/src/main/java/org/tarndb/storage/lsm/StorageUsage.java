@@ -36,7 +36,7 @@ public record StorageUsage(
         long runs = 0;
         int maxLayers = 0;
         long debtBytes = 0;
-        long retainedBytes = 0;
+long retainedBytes = 0;
         boolean dumpDue = false;
         for (NamedStore named : active) {
             if (stores.engineOf(named.table()) == TableEngine.MEMORY) {
@@ -45,10 +45,10 @@ public record StorageUsage(
                 continue;
             }
             if (named.isRetained()) { // These memtables do not grow, so they need not delay writers.
-                retainedBytes += named.store().heapBytes();
-                continue;
-            }
-            memtableBytes += named.store().heapBytes();
+retainedBytes += named.store().heapBytes();
+continue;
+}
+memtableBytes += named.store().heapBytes();
             if (!named.store().hasRuns()) {
                 continue;
             }

@@ -1,5 +1,7 @@
 package org.tarndb.storage.lsm;
 
+import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.store.StoreSpace;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,7 +21,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.checkpoint.Checkpoint;
@@ -31,7 +32,6 @@ import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.store.Compaction;
 import org.tarndb.storage.store.DeadData;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.store.StoreTransitions;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -80,9 +80,9 @@ public final class StoreMaintenance implements AutoCloseable {
     private volatile long checkpointedBytes;
 
     /** The size of the runs that only restore points have in the latest checkpoint. */
-    private volatile long retainedBytes;
+private volatile long retainedBytes;
 
-    /** The size of the runs of memory tables in the latest checkpoint. */
+/** The size of the runs of memory tables in the latest checkpoint. */
     private volatile long copiedBytes;
 
     /** The heap size of the memory tables at the latest checkpoint. */
@@ -305,13 +305,10 @@ public final class StoreMaintenance implements AutoCloseable {
             if (named.table().name().isTemporary()) {
                 return SortedStore.empty();
             }
-            if (!isLsm(named)
-                    && named.store().heapBytes() <= inlineBytes
-                    && hasDroppedColumns(named)
-                    && !named.store().hasRuns()) {
-                return StoreSpace.HEAP.copy(named.store(), named.table().layout()::trim, pacer);
-            }
-            if (isLsm(named) || named.store().heapBytes() <= inlineBytes) {
+            if (!isLsm(named) && named.store().heapBytes() <= inlineBytes && hasDroppedColumns(named) && !named.store().hasRuns()) {
+return StoreSpace.HEAP.copy(named.store(), named.table().layout()::trim, pacer);
+}
+if (isLsm(named) || named.store().heapBytes() <= inlineBytes) {
                 return StoreTransitions.fork(named.store());
             }
             SortedStore unchanged = isWasteful(named) ? null : savedCopies.get(named.store());
@@ -351,23 +348,18 @@ public final class StoreMaintenance implements AutoCloseable {
     }
 
     private static long retainedBytesOf(Checkpoint checkpoint) {
-        if (checkpoint.version().catalog().restorePoints().isEmpty()) {
-            return 0;
-        }
-        Set<Run> runs = new HashSet<>();
-        List<NamedStore> all = checkpoint.ownStores();
-        all.stream()
-                .filter(NamedStore::isRetained)
-                .forEach(named -> runs.addAll(named.store().runs()));
-        all.stream()
-                .filter(named -> !named.isRetained())
-                .forEach(named -> named.store().runs().forEach(runs::remove));
-        return runs.stream().mapToLong(Run::sizeBytes).sum();
-    }
+if (checkpoint.version().catalog().restorePoints().isEmpty()) {
+return 0;
+}
+Set<Run> runs = new HashSet<>();
+List<NamedStore> all = checkpoint.ownStores();
+all.stream().filter(NamedStore::isRetained).forEach(named -> runs.addAll(named.store().runs()));
+all.stream().filter(named -> !named.isRetained()).forEach(named -> named.store().runs().forEach(runs::remove));
+return runs.stream().mapToLong(Run::sizeBytes).sum();
+}
 
-    private void measureCheckpoint() {
-        retainedBytes =
-                latestCheckpoint().map(StoreMaintenance::retainedBytesOf).orElse(0L);
+private void measureCheckpoint() {
+retainedBytes = latestCheckpoint().map(StoreMaintenance::retainedBytesOf).orElse(0L);
         latestCheckpoint()
                 .ifPresent(latest ->
                         checkpointedBytes = StorageUsage.of(stores, latest.ownStores(), IdleTables.Totals.ZERO)
@@ -389,14 +381,14 @@ public final class StoreMaintenance implements AutoCloseable {
     }
 
     /** Returns whether the latest checkpoint has a table of a restore point that has been released since. */
-    public boolean hasReleasedTables() {
-        DatabaseVersion current = confirmed();
-        return latestCheckpoint().stream()
-                .flatMap(latest -> latest.version().catalog().shadows().stream())
-                .anyMatch(shadow -> RestorePoint.owns(shadow) && current.table(shadow.id()) == null);
-    }
+public boolean hasReleasedTables() {
+DatabaseVersion current = confirmed();
+return latestCheckpoint().stream()
+.flatMap(latest -> latest.version().catalog().shadows().stream())
+.anyMatch(shadow -> RestorePoint.owns(shadow) && current.table(shadow.id()) == null);
+}
 
-    private static boolean isWorthReclaiming(double freedBytes, double keptBytes) {
+private static boolean isWorthReclaiming(double freedBytes, double keptBytes) {
         return freedBytes > MIN_RECLAIMED_BYTES + keptBytes / KEPT_PER_RECLAIMED;
     }
 
@@ -412,11 +404,7 @@ public final class StoreMaintenance implements AutoCloseable {
             if (onDisk == null && hasDroppedColumns(named)) {
                 onDisk = checkpointedRows(named.table());
             }
-            if (onDisk == null
-                    || !onDisk.hasRuns()
-                    || examined.contains(named.store())
-                    || isBeingBuilt(named)
-                    || named.isRetained()) {
+            if (onDisk == null || !onDisk.hasRuns() || examined.contains(named.store()) || isBeingBuilt(named) || named.isRetained()) {
                 continue;
             }
             double fraction = Math.max(DeadData.obsoleteFraction(onDisk), droppedFraction(named, onDisk));
@@ -491,9 +479,7 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /** Selects the next compaction. Call after each dump. */
     public void planCompactions() {
-        compactor.plan(idle.activeStores(confirmed()).stream()
-                .filter(named -> !named.isRetained())
-                .toList());
+        compactor.plan(idle.activeStores(confirmed()).stream().filter(named -> !named.isRetained()).toList());
     }
 
     public boolean isCompacting() {

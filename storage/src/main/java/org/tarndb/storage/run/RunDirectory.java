@@ -182,11 +182,11 @@ public final class RunDirectory {
     }
 
     /** Returns the free space on the volume, which is unknown for temporary runs. */
-    public long freeBytes() {
-        return temporary == null ? files.usableBytes(path) : Long.MAX_VALUE;
-    }
+public long freeBytes() {
+return temporary == null ? files.usableBytes(path) : Long.MAX_VALUE;
+}
 
-    public Pin pin() {
+public Pin pin() {
         return epochs.pin();
     }
 

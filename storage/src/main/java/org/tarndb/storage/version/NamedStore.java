@@ -1,5 +1,6 @@
 package org.tarndb.storage.version;
 
+import org.tarndb.storage.catalog.RestorePoint;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,7 +11,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 
@@ -38,11 +38,11 @@ public record NamedStore(
     }
 
     /** Returns whether the store belongs to a restore point. A compaction would end the sharing of its runs. */
-    public boolean isRetained() {
-        return isShadow && RestorePoint.owns(table);
-    }
+public boolean isRetained() {
+return isShadow && RestorePoint.owns(table);
+}
 
-    /** Returns the column whose large values the store holds, or null. */
+/** Returns the column whose large values the store holds, or null. */
     public @Nullable ColumnDef column() {
         return columnId == null ? null : table.columns().get(table.ordinalOfId(columnId));
     }

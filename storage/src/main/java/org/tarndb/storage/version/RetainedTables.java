@@ -1,12 +1,13 @@
 package org.tarndb.storage.version;
 
-import java.util.HashSet;
 import java.util.Map;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.store.SortedStore;
@@ -25,8 +26,7 @@ public final class RetainedTables {
      * @param id an unused ID, on which all nodes must agree
      * @param options the marks of its owner
      */
-    public static DatabaseVersion retain(
-            DatabaseVersion version, long id, DatabaseVersion source, long tableId, Map<String, String> options) {
+    public static DatabaseVersion retain(DatabaseVersion version, long id, DatabaseVersion source, long tableId, Map<String, String> options) {
         // Without the options of its source, the copy of a memory table also moves to runs.
         TableDef table = Objects.requireNonNull(source.catalog().table(tableId))
                 .rowsOnly(id)

@@ -1,5 +1,6 @@
 package org.tarndb.txn.backup;
 
+import org.tarndb.txn.capture.MigrationLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,7 +54,6 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.capture.MigrationLog;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
@@ -138,7 +138,7 @@ public final class Salvage {
                     recovery.version().csn(),
                     (csn, record) -> replay(recovery, csn, former ? CommitRecord.asFormer(record) : record));
             version = MigrationLog.without(recovery.version());
-            if (checkpoint.isEmpty() && !complete && version.csn() == 0) {
+if (checkpoint.isEmpty() && !complete && version.csn() == 0) {
                 throw FileErrors.corrupted("database \"" + source.directory()
                         + "\" cannot be salvaged: neither a manifest nor the start of the journal is readable");
             }
@@ -179,8 +179,7 @@ public final class Salvage {
     private DatabaseVersion copyRows(DatabaseVersion damaged, StoreManager stores) {
         DatabaseVersion copy = damaged;
         for (TableDef table : damaged.catalog().storedTables()) {
-            if (damaged.catalog().streams().ownsTable(table.id())
-                    || damaged.catalog().isOfMigrations(table)) {
+            if (damaged.catalog().streams().ownsTable(table.id()) || damaged.catalog().isOfMigrations(table)) {
                 copy = copy.withTable(table.id(), TableVersion.empty());
                 continue;
             }

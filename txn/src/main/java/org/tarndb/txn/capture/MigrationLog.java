@@ -2,32 +2,32 @@ package org.tarndb.txn.capture;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.RestorePoint;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
-import org.tarndb.storage.format.RecordCodec;
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.RetainedTables;
-import org.tarndb.storage.version.TableVersion;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.ddl.CatalogChange.ForgetMigrations.Extent;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.tree.KeyRange;
+import java.util.List;
+import java.util.Map;
 import org.tarndb.txn.ddl.MigrationEntry;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ObjectName;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.tarndb.storage.format.RecordCodec;
+import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.version.RetainedTables;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.ddl.CatalogChange.ForgetMigrations.Extent;
 
 /**
  * The history of migrations and the restore points in a database version. Like the change log, they follow from a
@@ -42,9 +42,7 @@ public final class MigrationLog {
 
     private static SortedStore rowsOf(DatabaseVersion version) {
         long id = version.catalog().historyId();
-        return id == 0
-                ? SortedStore.empty()
-                : Objects.requireNonNull(version.table(id)).rows();
+        return id == 0 ? SortedStore.empty() : Objects.requireNonNull(version.table(id)).rows();
     }
 
     private static byte[] key(long id) {
@@ -98,8 +96,7 @@ public final class MigrationLog {
      * Returns the version after a commit with the history and the restore points that its changes describe. Reads no
      * row of another table.
      */
-    public static DatabaseVersion apply(
-            DatabaseVersion before, DatabaseVersion after, List<CatalogChange> changes, long csn, long micros) {
+    public static DatabaseVersion apply(DatabaseVersion before, DatabaseVersion after, List<CatalogChange> changes, long csn, long micros) {
         DatabaseVersion version = after;
         for (int i = 0; i < changes.size(); i++) {
             CatalogChange change = changes.get(i);
@@ -112,12 +109,7 @@ public final class MigrationLog {
         return version;
     }
 
-    private static DatabaseVersion record(
-            DatabaseVersion before,
-            DatabaseVersion after,
-            CatalogChange.RecordMigration change,
-            long csn,
-            long micros) {
+    private static DatabaseVersion record(DatabaseVersion before, DatabaseVersion after, CatalogChange.RecordMigration change, long csn, long micros) {
         MigrationEntry entry = change.entry();
         MigrationEntry old = find(after, entry.id());
         boolean commits = entry.outcome() == MigrationEntry.Outcome.COMMITTED;
@@ -126,8 +118,7 @@ public final class MigrationLog {
         }
         DatabaseVersion version = after;
         if (version.catalog().historyId() == 0) {
-            TableDef table = TableDef.builder(
-                            change.historyId(), new ObjectName(Catalog.PG_CATALOG, "migration_history"))
+            TableDef table = TableDef.builder(change.historyId(), new ObjectName(Catalog.PG_CATALOG, "migration_history"))
                     .columns(List.of(new ColumnDef("data", SqlType.BYTEA, false, null)))
                     .build();
             version = version.withCatalog(version.catalog().withShadow(table).withMigrations(table.id(), List.of()))
@@ -140,8 +131,7 @@ public final class MigrationLog {
         }
         for (RestorePoint.Table table : tables) {
             version = retain(version, table.beforeId(), before, table.id());
-            version =
-                    table.afterId() == table.beforeId() ? version : retain(version, table.afterId(), after, table.id());
+            version = table.afterId() == table.beforeId() ? version : retain(version, table.afterId(), after, table.id());
         }
         Catalog later = withoutJobs(after.catalog());
         Catalog earlier = withoutBuilds(withoutJobs(before.catalog()), later);
@@ -196,13 +186,11 @@ public final class MigrationLog {
     }
 
     private static DatabaseVersion withRows(DatabaseVersion version, SortedStore rows) {
-        return version.withTable(
-                version.catalog().historyId(), TableVersion.empty().withRows(rows));
+        return version.withTable(version.catalog().historyId(), TableVersion.empty().withRows(rows));
     }
 
     private static DatabaseVersion withPoints(DatabaseVersion version, List<RestorePoint> points) {
-        return version.withCatalog(
-                version.catalog().withMigrations(version.catalog().historyId(), points));
+        return version.withCatalog(version.catalog().withMigrations(version.catalog().historyId(), points));
     }
 
     private static DatabaseVersion forget(DatabaseVersion original, CatalogChange.ForgetMigrations change) {
@@ -210,9 +198,7 @@ public final class MigrationLog {
         for (long id : change.ids()) {
             MigrationEntry entry = change.extent() == Extent.RESTORE_POINT ? null : find(version, id);
             if (entry != null) {
-                version = change.extent() == Extent.TEXT
-                        ? put(version, entry.withoutText())
-                        : withRows(version, rowsOf(version).remove(key(id)));
+                version = change.extent() == Extent.TEXT ? put(version, entry.withoutText()) : withRows(version, rowsOf(version).remove(key(id)));
             }
         }
         return version;

@@ -243,11 +243,11 @@ public record Changes(
     }
 
     /** Returns whether a catalog change concerns more than the temporary objects of a catalog. */
-    public boolean definesSharedObject(Catalog before) {
-        return catalogChanges.stream().anyMatch(change -> !change.isTemporary(before));
-    }
+public boolean definesSharedObject(Catalog before) {
+return catalogChanges.stream().anyMatch(change -> !change.isTemporary(before));
+}
 
-    public boolean affectsSharedCatalog() {
+public boolean affectsSharedCatalog() {
         for (int i = 0; i < catalogChanges.size(); i++) {
             CatalogChange change = catalogChanges.get(i);
             if (change.isShared()) {

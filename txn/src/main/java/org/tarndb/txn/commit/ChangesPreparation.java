@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.txn.ddl.CatalogChange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +18,6 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
@@ -371,11 +371,11 @@ public final class ChangesPreparation implements Preparation {
     }
 
     @Override
-    public List<CatalogChange> catalogChanges() {
-        return changes.catalogChanges();
-    }
+public List<CatalogChange> catalogChanges() {
+return changes.catalogChanges();
+}
 
-    @Override
+@Override
     public Changes changes() {
         return changes.withWriteSet(allRows);
     }

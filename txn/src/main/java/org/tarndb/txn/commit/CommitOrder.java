@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.txn.capture.MigrationLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +18,6 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.MigrationLog;
 import org.tarndb.txn.capture.StreamRules;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
@@ -171,8 +171,7 @@ final class CommitOrder {
         DatabaseVersion logged = hasLog
                 ? preparation.changes().capture(tip, changed, lastCsn + 1, micros, StreamRules.REVISED)
                 : changed;
-        return MigrationLog.apply(tip, logged, preparation.catalogChanges(), lastCsn + 1, micros)
-                .withCommit(++lastCsn, micros, ended);
+        return MigrationLog.apply(tip, logged, preparation.catalogChanges(), lastCsn + 1, micros).withCommit(++lastCsn, micros, ended);
     }
 
     private static void beforeVisible(ActiveTransaction transaction, PendingCommit commit) {

@@ -1,12 +1,12 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.txn.ddl.CatalogChange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
 
@@ -54,10 +54,10 @@ public interface Preparation {
     }
 
     default List<CatalogChange> catalogChanges() {
-        return changes().catalogChanges();
-    }
+return changes().catalogChanges();
+}
 
-    /** Returns the changed rows. */
+/** Returns the changed rows. */
     default WriteSet writeSet() {
         return changes().writeSet();
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.ddl;
 
+import org.tarndb.storage.catalog.RestorePoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +19,6 @@ import org.tarndb.storage.catalog.LogicalPublication;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
-import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -774,38 +774,34 @@ public sealed interface CatalogChange extends Catalog.Change {
         }
     }
 
-    /**
-     * Writes an entry of the history of migrations, unless that migration has already ended. It takes effect after all
-     * other changes of the commit.
-     *
-     * @param historyId an unused ID for the history's table, in case there is none yet
-     * @param tables the tables of a new restore point, or null for none
-     */
-    @Stored(105)
-    record RecordMigration(
-            @Stored(1) MigrationEntry entry,
-            @Stored(2) long historyId,
-            @Stored(value = 3, nullable = true) @Nullable List<RestorePoint.Table> tables)
-            implements CatalogChange {
-        @Override
-        public Catalog applyTo(Catalog catalog) {
-            return catalog;
-        }
-    }
 
-    /** Releases the restore points of some migrations, and optionally their text or their entries. */
-    @Stored(106)
-    record ForgetMigrations(
-            @Stored(1) List<Long> ids, @Stored(2) Extent extent) implements CatalogChange {
-        public enum Extent {
-            RESTORE_POINT,
-            TEXT,
-            ENTRY
-        }
+/**
+ * Writes an entry of the history of migrations, unless that migration has already ended. It takes effect after all
+ * other changes of the commit.
+ *
+ * @param historyId an unused ID for the history's table, in case there is none yet
+ * @param tables the tables of a new restore point, or null for none
+ */
+@Stored(105)
+record RecordMigration(@Stored(1) MigrationEntry entry, @Stored(2) long historyId, @Stored(value = 3, nullable = true) @Nullable List<RestorePoint.Table> tables) implements CatalogChange {
+@Override
+public Catalog applyTo(Catalog catalog) {
+return catalog;
+}
+}
 
-        @Override
-        public Catalog applyTo(Catalog catalog) {
-            return catalog;
-        }
-    }
+/** Releases the restore points of some migrations, and optionally their text or their entries. */
+@Stored(106)
+record ForgetMigrations(@Stored(1) List<Long> ids, @Stored(2) Extent extent) implements CatalogChange {
+public enum Extent {
+RESTORE_POINT,
+TEXT,
+ENTRY
+}
+
+@Override
+public Catalog applyTo(Catalog catalog) {
+return catalog;
+}
+}
 }

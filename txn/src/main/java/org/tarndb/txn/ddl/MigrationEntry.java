@@ -2,9 +2,8 @@ package org.tarndb.txn.ddl;
 
 import java.util.List;
 import java.util.Map;
-import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.version.SequencePosition;
-
+import org.tarndb.storage.format.Stored;
 /**
  * An entry in the history of migrations. Times are in microseconds.
  *
@@ -60,65 +59,27 @@ public record MigrationEntry(
     }
 
     public MigrationEntry with(Origin newOrigin, long waited) {
-        return new MigrationEntry(
-                id,
-                newOrigin,
-                jobId,
-                startedMicros,
-                endedMicros,
-                outcome,
-                sqlState,
-                error,
-                waited,
-                csn,
-                isEmpty,
-                sequences);
+        return new MigrationEntry(id, newOrigin, jobId, startedMicros, endedMicros, outcome, sqlState, error, waited, csn, isEmpty, sequences);
     }
 
     /** Returns the entry for a commit record, which cannot know its own CSN and time. */
     public MigrationEntry committing(boolean changesNothing, Map<Long, SequencePosition> positions) {
-        return new MigrationEntry(
-                id,
-                origin,
-                jobId,
-                startedMicros,
-                0,
-                Outcome.COMMITTED,
-                "",
-                "",
-                waitedMicros,
-                0,
-                changesNothing,
-                positions);
+        return new MigrationEntry(id, origin, jobId, startedMicros, 0, Outcome.COMMITTED, "", "", waitedMicros, 0, changesNothing, positions);
     }
 
     public MigrationEntry committedAt(long commitCsn, long micros) {
-        return new MigrationEntry(
-                id, origin, jobId, startedMicros, micros, outcome, "", "", waitedMicros, commitCsn, isEmpty, sequences);
+        return new MigrationEntry(id, origin, jobId, startedMicros, micros, outcome, "", "", waitedMicros, commitCsn, isEmpty, sequences);
     }
 
     /** Returns the entry after an error, or after a rollback if the SQLSTATE is empty. */
     public MigrationEntry aborted(String state, String message, long micros) {
         Outcome result = state.isEmpty() ? Outcome.ROLLED_BACK : Outcome.FAILED;
-        return new MigrationEntry(
-                id, origin, jobId, startedMicros, micros, result, state, message, waitedMicros, 0, false, Map.of());
+        return new MigrationEntry(id, origin, jobId, startedMicros, micros, result, state, message, waitedMicros, 0, false, Map.of());
     }
 
     /** Returns a copy without the statements and the error message, which can quote data. */
     public MigrationEntry withoutText() {
         Origin bare = new Origin(origin.userId, origin.userName, origin.applicationName, List.of(), false);
-        return new MigrationEntry(
-                id,
-                bare,
-                jobId,
-                startedMicros,
-                endedMicros,
-                outcome,
-                sqlState,
-                "",
-                waitedMicros,
-                csn,
-                isEmpty,
-                sequences);
+        return new MigrationEntry(id, bare, jobId, startedMicros, endedMicros, outcome, sqlState, "", waitedMicros, csn, isEmpty, sequences);
     }
 }

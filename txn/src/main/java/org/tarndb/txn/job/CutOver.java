@@ -1,12 +1,13 @@
 package org.tarndb.txn.job;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.shared.RunningMigration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -22,7 +23,6 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.shared.DatabaseContext;
-import org.tarndb.txn.shared.RunningMigration;
 import org.tarndb.txn.view.WriteSet;
 
 /** One attempt to lock a job's tables under rule S2 and to swap their definitions and stores. Not thread-safe. */
@@ -33,11 +33,11 @@ final class CutOver extends LockOwner implements AutoCloseable {
 
     private final @Nullable RunningMigration migration;
 
-    CutOver(DatabaseContext context, JobDef job) {
+CutOver(DatabaseContext context, JobDef job) {
         super(job.id(), context.env.clock().nanoTime());
         this.context = context;
         this.job = job;
-        this.migration = context.migrations.ofJob(job.id());
+this.migration = context.migrations.ofJob(job.id());
         this.completion = Objects.requireNonNull(job.completion());
     }
 
@@ -97,16 +97,12 @@ final class CutOver extends LockOwner implements AutoCloseable {
 
     /** Abandons the attempt if a cascading rollback has changed the checked rows. */
     private StepOutcome commit(List<CatalogChange> own, DatabaseVersion checked) {
-        long tableId = job.target().id();
-        TableDef current = checked.catalog().table(tableId);
-        if (current == null || current.jobs().find(job.id()) == null) {
-            return new StepOutcome.Dropped();
-        }
-        List<CatalogChange> changes = migration == null
-                ? own
-                : migration
-                        .complete(new Changes(own, WriteSet.EMPTY, Map.of()), this)
-                        .catalogChanges();
+long tableId = job.target().id();
+TableDef current = checked.catalog().table(tableId);
+if (current == null || current.jobs().find(job.id()) == null) {
+return new StepOutcome.Dropped();
+}
+List<CatalogChange> changes = migration == null ? own : migration.complete(new Changes(own, WriteSet.EMPTY, Map.of()), this).catalogChanges();
         StepOutcome outcome = CatalogCommit.prepareIf(context.pipeline, tip -> {
             TableDef table = tip.catalog().table(tableId);
             return table != null && table.jobs().find(job.id()) != null && haveSameRows(tip, checked) ? changes : null;

@@ -1,7 +1,7 @@
 package org.tarndb.txn.job;
 
-import java.util.List;
 import java.util.stream.Stream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -134,11 +134,7 @@ final class ForeignKeyValidator {
         return CatalogCommit.prepareIf(
                 pipeline,
                 tip -> target.existsIn(tip)
-                        ? Stream.concat(
-                                        Stream.of(
-                                                new CatalogChange.ActivateForeignKey(target.tableId(), target.keyId())),
-                                        outcomeChanges.stream())
-                                .toList()
+                        ? Stream.concat(Stream.of(new CatalogChange.ActivateForeignKey(target.tableId(), target.keyId())), outcomeChanges.stream()).toList()
                         : null);
     }
 

@@ -1,11 +1,11 @@
 package org.tarndb.txn.job;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -300,11 +300,11 @@ final class IndexBuilder {
 
     /** Prepares the commit that activates an index, provided that it is complete in the tip. */
     StepOutcome activate(IndexDef index) {
-        return activate(index, List.of());
-    }
+return activate(index, List.of());
+}
 
-    /** Prepares that commit with further changes. */
-    StepOutcome activate(IndexDef index, List<CatalogChange> outcomeChanges) {
+/** Prepares that commit with further changes. */
+StepOutcome activate(IndexDef index, List<CatalogChange> outcomeChanges) {
         long epoch = pipeline.epoch();
         boolean ledThroughout = Objects.equals(startEpochs.get(index.id()), epoch);
         StepOutcome violation =
@@ -315,8 +315,7 @@ final class IndexBuilder {
         StepOutcome outcome = CatalogCommit.prepareIf(pipeline, tip -> {
             BuildState state = BuildState.find(tip, index);
             return state != null && state.index().isComplete() && pipeline.epoch() == epoch
-                    ? Stream.concat(Stream.of(new CatalogChange.ActivateIndex(index)), outcomeChanges.stream())
-                            .toList()
+                    ? Stream.concat(Stream.of(new CatalogChange.ActivateIndex(index)), outcomeChanges.stream()).toList()
                     : null;
         });
         return outcome instanceof StepOutcome.Dropped && BuildState.find(pipeline.tip(), index) != null

@@ -1,12 +1,14 @@
 package org.tarndb.txn.job;
 
+import java.util.function.Function;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.txn.shared.RunningMigration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,6 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
@@ -30,7 +31,6 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.shared.AbandonedObjects;
-import org.tarndb.txn.shared.RunningMigration;
 
 /**
  * The body of a job's background thread. It runs the job's steps, waits for commits, retries work that was rolled
@@ -379,17 +379,17 @@ final class JobWorker implements Runnable {
     }
 
     /** Prepares the last commit of a build, given the changes that record its outcome in the history of migrations. */
-    private StepOutcome complete(Function<List<CatalogChange>, StepOutcome> activation) {
-        RunningMigration migration = context.transactions().migrations.ofJob(job.id());
-        if (migration == null) {
-            return activation.apply(List.of());
-        }
-        try (Pin pin = context.transactions().stores.pin()) {
-            return activation.apply(List.of(migration.completeBuild()));
-        }
-    }
+private StepOutcome complete(Function<List<CatalogChange>, StepOutcome> activation) {
+RunningMigration migration = context.transactions().migrations.ofJob(job.id());
+if (migration == null) {
+return activation.apply(List.of());
+}
+try (Pin pin = context.transactions().stores.pin()) {
+return activation.apply(List.of(migration.completeBuild()));
+}
+}
 
-    /** Requests a checkpoint, which deletes the unused stores. */
+/** Requests a checkpoint, which deletes the unused stores. */
     private void releaseStores() {
         if (job.kind() == JobKind.ALTER_TABLE && !shutdown.isCancelled()) {
             Checkpointer checkpointer = context.checkpointer();
@@ -462,9 +462,7 @@ final class JobWorker implements Runnable {
             if (pipeline.isReplicated() && !awaitQuorum(index)) {
                 return false;
             }
-            outcome = index.id() == job.id()
-                    ? complete(changes -> builder.activate(index, changes))
-                    : builder.activate(index);
+            outcome = index.id() == job.id() ? complete(changes -> builder.activate(index, changes)) : builder.activate(index);
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 return awaitActivation(prepared.commit());
             }
@@ -651,29 +649,26 @@ final class JobWorker implements Runnable {
             tooLate = job.isReplaced();
         }
         if (tooLate) {
-            job.end(JobPhase.DONE, null);
-        } else {
-            recordFailure(reason);
+job.end(JobPhase.DONE, null);
+} else {
+recordFailure(reason);
             job.end(phaseOf(reason), reason);
         }
     }
 
     /** Ends the migration of a job that this node has removed. After an error, the next leader or open does so. */
-    private void recordFailure(TarnException reason) {
-        try {
-            RunningMigration migration =
-                    job.isProvisional() || !pipeline.isLeader() || job.existsIn(pipeline.confirmed())
-                            ? null
-                            : context.transactions().migrations.ofJob(job.id());
-            if (migration != null) {
-                migration.abort(reason);
-            }
-        } catch (TarnException e) {
-            reason.addSuppressed(e);
-        }
-    }
+private void recordFailure(TarnException reason) {
+try {
+RunningMigration migration = job.isProvisional() || !pipeline.isLeader() || job.existsIn(pipeline.confirmed()) ? null : context.transactions().migrations.ofJob(job.id());
+if (migration != null) {
+migration.abort(reason);
+}
+} catch (TarnException e) {
+reason.addSuppressed(e);
+}
+}
 
-    private static JobPhase phaseOf(TarnException cause) {
+private static JobPhase phaseOf(TarnException cause) {
         return cause.code() == ErrorCode.INDEX_BUILD_CANCELED ? JobPhase.CANCELED : JobPhase.FAILED;
     }
 

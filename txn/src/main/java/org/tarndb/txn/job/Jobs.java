@@ -1,5 +1,7 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.storage.run.Pin;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,14 +34,12 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
@@ -227,12 +227,11 @@ public final class Jobs implements AutoCloseable {
      *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
      */
     public Job start(TableDef table, IndexSpec spec, Cancellation cancellation) {
-        return start(table, spec, null, cancellation);
-    }
+return start(table, spec, null, cancellation);
+}
 
-    /** Starts an index build that has an entry in the history of migrations, unless its origin is null. */
-    public Job start(
-            TableDef table, IndexSpec spec, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
+/** Starts an index build that has an entry in the history of migrations, unless its origin is null. */
+public Job start(TableDef table, IndexSpec spec, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
         long id = objectIds.getAsLong();
         IndexDef index = new IndexDef(
                 id,
@@ -256,20 +255,13 @@ public final class Jobs implements AutoCloseable {
      */
     public Job startForeignKey(
             TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, Cancellation cancellation) {
-        return startForeignKey(table, spec, options, null, cancellation);
-    }
+return startForeignKey(table, spec, options, null, cancellation);
+}
 
-    /** Starts a validation that has an entry in the history of migrations, unless its origin is null. */
-    public Job startForeignKey(
-            TableDef table,
-            ForeignKeySpec spec,
-            SortedMap<String, String> options,
-            MigrationEntry.@Nullable Origin origin,
-            Cancellation cancellation) {
-        return start(
-                new Registration.OfForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
-                origin,
-                cancellation);
+/** Starts a validation that has an entry in the history of migrations, unless its origin is null. */
+public Job startForeignKey(TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
+return start(
+                new Registration.OfForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options), origin, cancellation);
     }
 
     /**
@@ -288,10 +280,7 @@ public final class Jobs implements AutoCloseable {
             String centroids,
             SortedMap<String, String> options,
             Cancellation cancellation) {
-        return start(
-                new Registration.OfReindex(table, index, centroids, objectIds.getAsLong(), options),
-                null,
-                cancellation);
+        return start(new Registration.OfReindex(table, index, centroids, objectIds.getAsLong(), options), null, cancellation);
     }
 
     /**
@@ -300,12 +289,7 @@ public final class Jobs implements AutoCloseable {
      * @param foreignKeys the changes that add the job's temporary foreign keys
      * @throws TarnException an error of {@link #start(TableDef, IndexSpec, Cancellation)}
      */
-    public Job startAlteration(
-            TableDef table,
-            JobDef job,
-            List<CatalogChange> foreignKeys,
-            MigrationEntry.@Nullable Origin origin,
-            Cancellation cancellation) {
+    public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
         return start(new Registration.OfAlteration(table, job, foreignKeys), origin, cancellation);
     }
 
@@ -316,12 +300,8 @@ public final class Jobs implements AutoCloseable {
      *     Cancellation)}
      */
     public Job startStatement(
-            TableDef table,
-            StatementJobDef.Request request,
-            JobSettings settings,
-            MigrationEntry.@Nullable Origin origin,
-            Cancellation cancellation) {
-        Registration registration = Registration.ofStatement(
+            TableDef table, StatementJobDef.Request request, JobSettings settings, MigrationEntry.@Nullable Origin origin, Cancellation cancellation) {
+Registration registration = Registration.ofStatement(
                 table, new StatementJobDef(objectIds.getAsLong(), request, settings.toOptions()));
         settings.requireSupportedBy(registration.target().kind());
         return start(registration, origin, cancellation);
@@ -380,11 +360,9 @@ public final class Jobs implements AutoCloseable {
             }
             registration.expressionObjects(pipeline.tip().catalog()).forEach(used -> lockUsed(owner, used));
             if (origin != null) {
-                registration.history = context.transactions()
-                        .migrations
-                        .startJob(origin, registration.target().id());
-            }
-            Job job = awaitRegistered(registration, cancellation);
+registration.history = context.transactions().migrations.startJob(origin, registration.target().id());
+}
+Job job = awaitRegistered(registration, cancellation);
             launch(job);
             return job;
         } finally {
@@ -474,12 +452,7 @@ public final class Jobs implements AutoCloseable {
      */
     private PendingCommit prepare(Registration registration, Cancellation cancellation) {
         try (Pin pin = context.transactions().stores.pin()) {
-            return pipeline.prepare(
-                    new CatalogCommit(tip -> Stream.concat(
-                                    registration.changesFor(tip, pipeline.activeTransactions()).stream(),
-                                    registration.history.stream())
-                            .toList()),
-                    null);
+return pipeline.prepare(new CatalogCommit(tip -> Stream.concat(registration.changesFor(tip, pipeline.activeTransactions()).stream(), registration.history.stream()).toList()), null);
         } catch (TarnException e) {
             PendingCommit pending = e.code() == ErrorCode.SCHEMA_CHANGED
                     ? pipeline.lastPendingUpTo(pipeline.tip().csn())

@@ -37,8 +37,8 @@ import org.tarndb.txn.view.WriteSet;
 abstract class Registration {
     private final TableDef plannedTable;
 
-    /** The changes that add the job to the history of migrations. */
-    List<CatalogChange> history = List.of();
+/** The changes that add the job to the history of migrations. */
+List<CatalogChange> history = List.of();
 
     /** Creates a registration for the table definition that the statement was planned against. */
     Registration(TableDef plannedTable) {

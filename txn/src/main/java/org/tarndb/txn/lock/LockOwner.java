@@ -20,7 +20,7 @@ public abstract class LockOwner {
     private LockOwner group = this;
 
     private volatile @Nullable Instant waitStart;
-    private volatile long abandonedWaitNanos;
+private volatile long abandonedWaitNanos;
     private volatile @Nullable LockOwner migrationReader;
     private volatile int restartLockCount = NOT_RESTARTABLE;
     private @Nullable LockInfo lostRequest;
@@ -41,23 +41,23 @@ public abstract class LockOwner {
     }
 
     /** Returns the longest wait for this owner's group that has ended without the lock, as after a timeout. */
-    public final long longestAbandonedWaitNanos() {
-        return group.abandonedWaitNanos;
-    }
+public final long longestAbandonedWaitNanos() {
+return group.abandonedWaitNanos;
+}
 
-    /** A race can only lose one of two measurements. */
-    final void onAbandonedWait(long nanos) {
-        if (nanos > group.abandonedWaitNanos) {
-            group.abandonedWaitNanos = nanos;
-        }
-    }
+/** A race can only lose one of two measurements. */
+final void onAbandonedWait(long nanos) {
+if (nanos > group.abandonedWaitNanos) {
+group.abandonedWaitNanos = nanos;
+}
+}
 
-    /** Forgets the waits that earlier transactions of the group have caused. */
-    public final void resetAbandonedWaits() {
-        group.abandonedWaitNanos = 0;
-    }
+/** Forgets the waits that earlier transactions of the group have caused. */
+public final void resetAbandonedWaits() {
+group.abandonedWaitNanos = 0;
+}
 
-    public final long startNanos() {
+public final long startNanos() {
         return startNanos;
     }
 

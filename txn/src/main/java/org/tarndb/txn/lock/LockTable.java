@@ -299,12 +299,12 @@ public final class LockTable {
     }
 
     /** Returns how long the oldest request has been waiting for an owner, directly or through further owners. */
-    public Duration longestWaitFor(LockOwner holder) {
-        Instant now = clock.now();
-        return Duration.between(graph.earliestWaitFor(holder, now), now);
-    }
+public Duration longestWaitFor(LockOwner holder) {
+Instant now = clock.now();
+return Duration.between(graph.earliestWaitFor(holder, now), now);
+}
 
-    /** Returns whether a request for the key waits for the owner. */
+/** Returns whether a request for the key waits for the owner. */
     public boolean isAwaited(LockOwner owner, LockKey key) {
         return stripeOf(key).describe(key).stream()
                 .anyMatch(lock -> lock.waitsFor().contains(owner));
@@ -358,7 +358,7 @@ public final class LockTable {
             return;
         }
         blockers.forEach(blocker -> blocker.onAbandonedWait(clock.nanoTime() - startNanos));
-        if (interrupt != null) {
+if (interrupt != null) {
             throw errors.interrupted(key, blockers, interrupt);
         }
         cancellation.throwIfCancelled();

@@ -120,20 +120,18 @@ final class WaitGraph {
     }
 
     /** Returns the start of the oldest wait for an owner, or {@code now} if there is none. */
-    synchronized Instant earliestWaitFor(LockOwner holder, Instant now) {
-        Instant earliest = now;
-        for (Wait wait : waits.values()) {
-            Instant start = wait.request().owner().waitStart();
-            if (start != null
-                    && start.isBefore(earliest)
-                    && !findPath(wait, holder).isEmpty()) {
-                earliest = start;
-            }
-        }
-        return earliest;
-    }
+synchronized Instant earliestWaitFor(LockOwner holder, Instant now) {
+Instant earliest = now;
+for (Wait wait : waits.values()) {
+Instant start = wait.request().owner().waitStart();
+if (start != null && start.isBefore(earliest) && !findPath(wait, holder).isEmpty()) {
+earliest = start;
+}
+}
+return earliest;
+}
 
-    /** Returns the waits on the shortest path from {@code start} to an owner, or an empty list if there is none. */
+/** Returns the waits on the shortest path from {@code start} to an owner, or an empty list if there is none. */
     @GuardedBy("this")
     private List<Wait> findPath(Wait start, LockOwner target) {
         Map<Wait, Wait> reachedFrom = new HashMap<>();

@@ -166,9 +166,9 @@ public final class Migration implements MigrationHooks {
     @Override
     public void beforeLock(long objectId, Cancellation cancellation) {
         if (!transaction.isExplaining()) {
-            session().beforeChange();
-        }
-        if (enabled && !isActive() && !transaction.isExplaining()) {
+session().beforeChange();
+}
+if (enabled && !isActive() && !transaction.isExplaining()) {
             session().beforeStart(objectId);
             guard.begin(cancellation);
         }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.migration;
 
+import org.tarndb.txn.ddl.MigrationEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +24,6 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.DdlPlan;
-import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
@@ -93,8 +93,7 @@ public final class MigrationJobs {
     }
 
     /** Moves the changes of DDL to a new job. Returns null, and leaves them in the transaction, if it needs none. */
-    public @Nullable Job start(
-            RunningStatement statement, JobSettings settings, MigrationEntry.@Nullable Origin origin, Runnable ddl) {
+    public @Nullable Job start(RunningStatement statement, JobSettings settings, MigrationEntry.@Nullable Origin origin, Runnable ddl) {
         if (!transaction.changes().isEmpty()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "an online change cannot follow other changes");
         }
@@ -117,11 +116,7 @@ public final class MigrationJobs {
                                 .filter(id -> !deferred.covers(id))
                                 .toList(),
                         newNames(statement, plan.job().target())));
-        Job started = register(
-                statement,
-                plan,
-                job.withOptions(settings.toOptions()),
-                plan.table().name().isTemporary() ? null : origin);
+        Job started = register(statement, plan, job.withOptions(settings.toOptions()), plan.table().name().isTemporary() ? null : origin);
         transaction.restore(before);
         return started;
     }
@@ -139,8 +134,7 @@ public final class MigrationJobs {
                 .toList();
     }
 
-    private Job register(
-            RunningStatement statement, JobPlanner.Plan plan, JobDef job, MigrationEntry.@Nullable Origin origin) {
+    private Job register(RunningStatement statement, JobPlanner.Plan plan, JobDef job, MigrationEntry.@Nullable Origin origin) {
         TableDef table = plan.table();
         if (transaction.context().stores.engineOf(table) == TableEngine.MEMORY
                 && job.tasks().stream().anyMatch(task -> task.kind() == JobDef.Task.Kind.COPY)) {

@@ -28,9 +28,9 @@ public interface MigrationSession {
     default void beforeStart(long objectId) {}
 
     /** Reports that a statement is about to change or lock a shared object, whether or not it runs online. */
-    default void beforeChange() {}
+default void beforeChange() {}
 
-    /** Returns a CSN that was confirmed before the transaction took its start time. */
+/** Returns a CSN that was confirmed before the transaction took its start time. */
     default long startCsn() {
         return 0;
     }

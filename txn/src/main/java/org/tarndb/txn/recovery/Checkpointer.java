@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import java.util.function.LongSupplier;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
@@ -121,7 +121,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private volatile boolean closed;
 
     private volatile LongSupplier expiry = () -> Waits.NO_DEADLINE;
-    private volatile boolean closing;
+private volatile boolean closing;
     private volatile boolean dumpHasPriority;
     private volatile @Nullable TarnException lastError;
     /** The time before which failed background work is not repeated. */
@@ -168,11 +168,11 @@ public final class Checkpointer implements MaintenanceScheduler {
     }
 
     /** Sets an action that runs whenever the thread is idle, and returns the time by which it must run again. */
-    public void setExpiry(LongSupplier action) {
-        expiry = action;
-    }
+public void setExpiry(LongSupplier action) {
+expiry = action;
+}
 
-    public WriteThrottle throttle() {
+public WriteThrottle throttle() {
         return throttle;
     }
 
@@ -366,12 +366,11 @@ public final class Checkpointer implements MaintenanceScheduler {
             timerNanos = env.clock().deadlineAfter(sweepDelayNanos);
         }
         long deadlineNanos = retryScheduled ? retryNanos : timerNanos;
-        long expiryNanos = closing ? Waits.NO_DEADLINE : expiry.getAsLong();
-        boolean expiresFirst = expiryNanos != Waits.NO_DEADLINE
-                && (deadlineNanos == Waits.NO_DEADLINE || expiryNanos - deadlineNanos < 0);
-        if (env.waits().awaitUninterruptibly(wake, expiresFirst ? expiryNanos : deadlineNanos) || expiresFirst) {
-            return;
-        }
+long expiryNanos = closing ? Waits.NO_DEADLINE : expiry.getAsLong();
+boolean expiresFirst = expiryNanos != Waits.NO_DEADLINE && (deadlineNanos == Waits.NO_DEADLINE || expiryNanos - deadlineNanos < 0);
+if (env.waits().awaitUninterruptibly(wake, expiresFirst ? expiryNanos : deadlineNanos) || expiresFirst) {
+return;
+}
         if (retryScheduled) {
             retryScheduled = false;
             wake();

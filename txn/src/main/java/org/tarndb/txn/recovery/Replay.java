@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import org.tarndb.txn.capture.MigrationLog;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.capture.ChangeLog;
-import org.tarndb.txn.capture.MigrationLog;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
@@ -71,7 +71,7 @@ public final class Replay {
                     ? commit.changes().capture(version, changed, csn, micros, CommitRecord.streamRules(record))
                     : ChangeLog.dropIfEnded(version, changed);
             logged = MigrationLog.apply(version, logged, commit.changes().catalogChanges(), csn, micros);
-            return new Commit(logged.withCommit(csn, micros), commit.id(), commit.changes());
+return new Commit(logged.withCommit(csn, micros), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && ErrorCategory.of(error) == ErrorCategory.DATA) {
                 throw expressionError(csn, error);

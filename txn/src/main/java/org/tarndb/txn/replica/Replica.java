@@ -356,7 +356,7 @@ public final class Replica {
                             context.env.entropy().nextLong());
                     pipeline.prepare(Changes.ofCatalog(first), Durability.DEFAULT, null);
                     TransientObjects.dropAll(pipeline);
-                    context.migrations.failInterrupted();
+context.migrations.failInterrupted();
                 }
             });
         } finally {

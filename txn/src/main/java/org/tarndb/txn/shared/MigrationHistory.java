@@ -1,34 +1,34 @@
 package org.tarndb.txn.shared;
 
 import java.util.ArrayList;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.commit.Changes;
 import java.util.Comparator;
+import java.util.concurrent.ConcurrentHashMap;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.format.FileErrors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.RestorePoint;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.Cancellation;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.FileErrors;
-import org.tarndb.storage.journal.Durability;
-import org.tarndb.storage.run.Pin;
-import org.tarndb.storage.type.DateTimes;
-import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.MigrationLog;
-import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.ddl.CatalogChange.ForgetMigrations;
 import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.txn.capture.MigrationLog;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.view.ReadView;
+import org.tarndb.storage.catalog.RestorePoint;
+import java.util.stream.Stream;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
+import java.util.concurrent.atomic.AtomicLong;
+import org.tarndb.txn.ddl.CatalogChange.ForgetMigrations;
 
 /** The migrations of a database: their start and end, and the reading of their entries and restore points. Thread-safe. */
 public final class MigrationHistory {
@@ -57,17 +57,16 @@ public final class MigrationHistory {
         RunningMigration migration = new RunningMigration(context, entry);
         List<CatalogChange> changes = startOf(entry);
         PendingCommit commit;
-        try (Pin pin = context.stores.pin()) {
-            commit = context.pipeline.prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), Durability.DEFAULT, null);
-        }
-        track(migration);
-        try {
-            commit.awaitDecided(
-                    context.env.waits(), context.env.clock().deadlineAfter(context.lockTimeoutNanos), cancellation);
-        } catch (TarnException e) {
-            migration.abort(e);
-            throw e;
-        }
+try (Pin pin = context.stores.pin()) {
+commit = context.pipeline.prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), Durability.DEFAULT, null);
+}
+track(migration);
+try {
+commit.awaitDecided(context.env.waits(), context.env.clock().deadlineAfter(context.lockTimeoutNanos), cancellation);
+} catch (TarnException e) {
+migration.abort(e);
+throw e;
+}
         return migration;
     }
 
@@ -79,8 +78,7 @@ public final class MigrationHistory {
     private MigrationEntry newEntry(MigrationEntry.Origin origin, long jobId) {
         try (Pin pin = context.stores.pin()) {
             long stored = MigrationLog.lastId(context.pipeline.tip());
-            return MigrationEntry.running(
-                    lastId.updateAndGet(last -> Math.max(last, stored) + 1), origin, jobId, nowMicros());
+            return MigrationEntry.running(lastId.updateAndGet(last -> Math.max(last, stored) + 1), origin, jobId, nowMicros());
         }
     }
 
@@ -88,9 +86,7 @@ public final class MigrationHistory {
         try (Pin pin = context.stores.pin()) {
             List<Long> excess = MigrationLog.excess(context.pipeline.tip());
             CatalogChange start = change(entry, null);
-            return excess.isEmpty()
-                    ? List.of(start)
-                    : List.of(start, new ForgetMigrations(excess, ForgetMigrations.Extent.ENTRY));
+            return excess.isEmpty() ? List.of(start) : List.of(start, new ForgetMigrations(excess, ForgetMigrations.Extent.ENTRY));
         }
     }
 
@@ -111,10 +107,10 @@ public final class MigrationHistory {
     }
 
     void track(RunningMigration migration) {
-        running.put(migration.entry().id(), migration);
-    }
+running.put(migration.entry().id(), migration);
+}
 
-    void forget(RunningMigration migration) {
+void forget(RunningMigration migration) {
         running.remove(migration.entry().id(), migration);
     }
 
@@ -123,12 +119,7 @@ public final class MigrationHistory {
             return entry.aborted("", "", nowMicros());
         }
         String message = entry.origin().hasSecrets() ? "<redacted>" : error.primaryMessage();
-        return entry.aborted(
-                error.sqlState(),
-                message.length() > MAX_ERROR_LENGTH
-                        ? message.substring(0, message.offsetByCodePoints(0, MAX_ERROR_LENGTH / 2))
-                        : message,
-                nowMicros());
+        return entry.aborted(error.sqlState(), message.length() > MAX_ERROR_LENGTH ? message.substring(0, message.offsetByCodePoints(0, MAX_ERROR_LENGTH / 2)) : message, nowMicros());
     }
 
     /**
@@ -143,8 +134,7 @@ public final class MigrationHistory {
             for (MigrationEntry entry : MigrationLog.entries(tip)) {
                 if (entry.isRunning() && !hasJob(tip.catalog(), entry.jobId())) {
                     String message = "migration was interrupted by a shutdown, a crash or a change of the leader";
-                    changes.add(new CatalogChange.RecordMigration(
-                            entry.aborted(ErrorCode.ADMIN_SHUTDOWN.sqlState(), message, nowMicros()), 0, null));
+                    changes.add(new CatalogChange.RecordMigration(entry.aborted(ErrorCode.ADMIN_SHUTDOWN.sqlState(), message, nowMicros()), 0, null));
                 }
             }
             if (!changes.isEmpty()) {
@@ -158,10 +148,8 @@ public final class MigrationHistory {
     private static boolean hasJob(Catalog catalog, long id) {
         return id != 0
                 && (catalog.containerOf(id) != null
-                        || catalog.tablesWithJobs().stream()
-                                .map(TableDef::jobs)
-                                .anyMatch(jobs -> jobs.find(id) != null
-                                        || Stream.ofNullable(jobs.statement()).anyMatch(job -> job.id() == id)));
+                        || catalog.tablesWithJobs().stream().map(TableDef::jobs).anyMatch(jobs -> jobs.find(id) != null
+                                || Stream.ofNullable(jobs.statement()).anyMatch(job -> job.id() == id)));
     }
 
     /** Returns the confirmed entries in ID order. Those of this node's migrations have their latest statements. */
@@ -232,14 +220,10 @@ public final class MigrationHistory {
                     .map(MigrationEntry::id)
                     .toList();
             if (migrationId != null && ids.isEmpty()) {
-                throw new TarnException(
-                        ErrorCode.UNDEFINED_OBJECT, "migration " + migrationId + " does not exist or has not ended");
-            }
-            points = tip.catalog().restorePoints().stream()
-                    .filter(point -> ids.contains(point.migrationId()))
-                    .toList();
-            ForgetMigrations change = new ForgetMigrations(
-                    ids, erasesText ? ForgetMigrations.Extent.TEXT : ForgetMigrations.Extent.RESTORE_POINT);
+throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "migration " + migrationId + " does not exist or has not ended");
+}
+points = tip.catalog().restorePoints().stream().filter(point -> ids.contains(point.migrationId())).toList();
+            ForgetMigrations change = new ForgetMigrations(ids, erasesText ? ForgetMigrations.Extent.TEXT : ForgetMigrations.Extent.RESTORE_POINT);
             commit = context.pipeline.prepare(Changes.ofCatalog(change), Durability.SYNC, null);
         }
         commit.awaitConfirmed(context.env.waits());

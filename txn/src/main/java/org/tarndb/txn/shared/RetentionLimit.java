@@ -1,17 +1,17 @@
 package org.tarndb.txn.shared;
 
+import org.tarndb.storage.type.DateTimes;
 import java.util.List;
+import org.tarndb.storage.env.Waits;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
-import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.run.Pin;
-import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.capture.Slot;
@@ -29,7 +29,7 @@ final class RetentionLimit {
 
     private static final long MAX_SLEEP_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    private final CommitPipeline pipeline;
+private final CommitPipeline pipeline;
     private final StoreManager stores;
     private final Clock clock;
 
@@ -37,9 +37,9 @@ final class RetentionLimit {
     private volatile @Nullable Catalog measured;
 
     /** Whether restore points have been released since the last call of {@link #takeReleased}. */
-    private final AtomicBoolean released = new AtomicBoolean();
+private final AtomicBoolean released = new AtomicBoolean();
 
-    private volatile boolean retainsTables;
+private volatile boolean retainsTables;
     private volatile long dueNanos;
 
     RetentionLimit(CommitPipeline pipeline, StoreManager stores, Clock clock) {
@@ -51,37 +51,33 @@ final class RetentionLimit {
     /** Invalidates the slots and releases the restore points that retain too much, if a measurement is due. */
     void enforce() {
         Catalog catalog = pipeline.tip().catalog();
-        if ((catalog.streams().capturing() || !catalog.restorePoints().isEmpty())
-                && (catalog != measured || (retainsTables && clock.nanoTime() - dueNanos >= 0))
+        if ((catalog.streams().capturing() || !catalog.restorePoints().isEmpty()) && (catalog != measured || (retainsTables && clock.nanoTime() - dueNanos >= 0))
                 && pipeline.writeError() == null) {
             measure();
         }
     }
 
     /** Returns whether restore points have been released since the previous call. */
-    boolean takeReleased() {
-        return released.get() && released.getAndSet(false);
-    }
+boolean takeReleased() {
+return released.get() && released.getAndSet(false);
+}
 
-    /** Returns the time at which {@link #enforce} must run even without a commit, or {@link Waits#NO_DEADLINE}. */
-    long deadlineNanos() {
-        Catalog catalog = pipeline.tip().catalog();
-        if (catalog.restorePoints().isEmpty()) {
-            return Waits.NO_DEADLINE;
-        }
-        long micros =
-                RestorePoints.untilMicros(catalog.restorePoints().get(0), catalog) - DateTimes.toMicros(clock.now());
-        // The monotonic clock may stand still while the machine is suspended.
-        return clock.deadlineAfter(
-                Math.max(INTERVAL_NANOS, Math.min(TimeUnit.MICROSECONDS.toNanos(micros), MAX_SLEEP_NANOS)));
-    }
+/** Returns the time at which {@link #enforce} must run even without a commit, or {@link Waits#NO_DEADLINE}. */
+long deadlineNanos() {
+Catalog catalog = pipeline.tip().catalog();
+if (catalog.restorePoints().isEmpty()) {
+return Waits.NO_DEADLINE;
+}
+long micros = RestorePoints.untilMicros(catalog.restorePoints().get(0), catalog) - DateTimes.toMicros(clock.now());
+// The monotonic clock may stand still while the machine is suspended.
+return clock.deadlineAfter(Math.max(INTERVAL_NANOS, Math.min(TimeUnit.MICROSECONDS.toNanos(micros), MAX_SLEEP_NANOS)));
+}
 
-    private void measure() {
+private void measure() {
         try (Pin pin = stores.pin()) {
             DatabaseVersion tip = pipeline.tip();
             ChangeLog log = ChangeLog.of(tip);
-            retainsTables =
-                    log.retainsTables() || !tip.catalog().restorePoints().isEmpty();
+            retainsTables = log.retainsTables() || !tip.catalog().restorePoints().isEmpty();
             dueNanos = clock.deadlineAfter(INTERVAL_NANOS);
             measured = tip.catalog();
             for (Slot slot : log.slots()) {
@@ -91,17 +87,12 @@ final class RetentionLimit {
                     pipeline.prepare(Changes.ofCatalog(change), Durability.DEFAULT, null);
                 }
             }
-            List<Long> excess = tip.catalog().restorePoints().isEmpty()
-                    ? List.of()
-                    : RestorePoints.excess(tip, DateTimes.toMicros(clock.now()), stores);
-            if (!excess.isEmpty()) {
-                pipeline.prepare(
-                        Changes.ofCatalog(new ForgetMigrations(excess, ForgetMigrations.Extent.RESTORE_POINT)),
-                        Durability.DEFAULT,
-                        null);
-                released.set(true);
-            }
-        } catch (TarnException e) {
+        List<Long> excess = tip.catalog().restorePoints().isEmpty() ? List.of() : RestorePoints.excess(tip, DateTimes.toMicros(clock.now()), stores);
+if (!excess.isEmpty()) {
+pipeline.prepare(Changes.ofCatalog(new ForgetMigrations(excess, ForgetMigrations.Extent.RESTORE_POINT)), Durability.DEFAULT, null);
+released.set(true);
+}
+} catch (TarnException e) {
             measured = null; // The caller's commit has succeeded, and the next one measures again.
         }
     }

@@ -1,23 +1,22 @@
 package org.tarndb.txn.shared;
 
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.storage.error.ErrorCode;
+import java.util.List;
+import org.tarndb.txn.lock.LockOwner;
+import java.util.Map;
+import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.txn.capture.MigrationLog;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.SequencePosition;
-import org.tarndb.txn.capture.MigrationLog;
-import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.ddl.MigrationEntry;
-import org.tarndb.txn.lock.LockOwner;
-
+import org.tarndb.storage.error.TarnException;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
 /** A migration that this node has started, until its outcome is in the history. Other threads may only read its entry. */
 public final class RunningMigration {
     private final DatabaseContext context;
@@ -59,9 +58,9 @@ public final class RunningMigration {
      * @param holder the owner of the migration's locks, or null
      */
     public Changes complete(Changes changes, @Nullable LockOwner holder) {
-        if (holder != null) {
-            measureWaits(holder);
-        }
+if (holder != null) {
+measureWaits(holder);
+}
         Catalog before = context.pipeline.tip().catalog();
         Catalog after = changes.applyTo(before);
         List<RestorePoint.Table> tables = RestorePoints.tablesOf(changes, before, after, context::nextObjectId);
@@ -72,18 +71,16 @@ public final class RunningMigration {
                 positions.put(id, context.sequences.position(sequence));
             }
         }
-        return changes.with(context.migrations.change(
-                entry.committing(isEmpty, positions),
-                isEmpty || RestorePoints.retentionMicros(after) == 0 ? null : tables));
+        return changes.with(context.migrations.change(entry.committing(isEmpty, positions), isEmpty || RestorePoints.retentionMicros(after) == 0 ? null : tables));
     }
 
     /** Returns the outcome and the restore point for the commit that activates an index or a foreign key. */
-    public CatalogChange completeBuild() {
-        boolean keeps = RestorePoints.retentionMicros(context.pipeline.tip().catalog()) != 0;
-        return context.migrations.change(entry.committing(false, Map.of()), keeps ? List.of() : null);
-    }
+public CatalogChange completeBuild() {
+boolean keeps = RestorePoints.retentionMicros(context.pipeline.tip().catalog()) != 0;
+return context.migrations.change(entry.committing(false, Map.of()), keeps ? List.of() : null);
+}
 
-    /** Reports that the commit is confirmed. */
+/** Reports that the commit is confirmed. */
     public void onCommitted() {
         context.migrations.forget(this);
     }
@@ -98,17 +95,17 @@ public final class RunningMigration {
         MigrationEntry ended = context.migrations.aborted(entry, error);
         if (error == null || error.code() != ErrorCode.OUTCOME_UNKNOWN) {
             entry = ended;
-            context.migrations.track(this);
+context.migrations.track(this);
         }
         context.abandonedObjects.add(version -> {
             try (Pin pin = context.stores.pin()) {
                 MigrationEntry stored = isCurrent() ? MigrationLog.find(version, ended.id()) : null;
                 if (stored != null && stored.isRunning()) {
                     return List.of(new CatalogChange.RecordMigration(ended, 0, null));
-                }
-            } catch (TarnException e) {
-                return List.of(); // An unreadable history must not fail the transactions that repeat this.
-            }
+}
+} catch (TarnException e) {
+return List.of(); // An unreadable history must not fail the transactions that repeat this.
+}
             if (version == context.pipeline.confirmed()) {
                 context.migrations.forget(this);
             }

@@ -91,14 +91,12 @@ public final class AlterTablePlan extends DdlCommand {
         return builtKey() instanceof TableConstraint.Unique unique
                 ? jobs.start(
                         table,
-                        specs.unique(unique).withOptions(session.limit(settings).toOptions()),
-                        session.origin(table),
+                        specs.unique(unique).withOptions(session.limit(settings).toOptions()), session.origin(table),
                         session.cancellation())
                 : jobs.startForeignKey(
                         table,
                         specs.foreignKey((TableConstraint.ForeignKey) Objects.requireNonNull(builtKey()), names),
-                        session.limit(settings).toOptions(),
-                        session.origin(table),
+                        session.limit(settings).toOptions(), session.origin(table),
                         session.cancellation());
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
+import org.tarndb.txn.ddl.MigrationEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +20,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.DdlPlan;
-import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
@@ -181,6 +181,7 @@ public interface SessionControl {
     /** Registers the action that each commit performs on a temporary table. */
     void setOnCommit(long tableId, OnCommit action);
 
-    /** Describes the statement for the history of migrations, or returns null if its table is temporary. */
-    MigrationEntry.@Nullable Origin origin(TableDef table);
+
+/** Describes the statement for the history of migrations, or returns null if its table is temporary. */
+MigrationEntry.@Nullable Origin origin(TableDef table);
 }

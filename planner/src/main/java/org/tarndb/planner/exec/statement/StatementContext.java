@@ -44,6 +44,7 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.activity.SessionActivity;
+
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
 import org.tarndb.txn.memory.SessionMemory;
@@ -309,9 +310,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
         ReadView view = resolved.get(point);
         if (view == null) {
             long value = point.evaluate(execution(current));
-            view = point.kind() == PointInTime.Kind.CSN
-                    ? host.database.migrations().viewAt(value)
-                    : VersionReadView.of(host.database.history().atTime(value));
+            view = point.kind() == PointInTime.Kind.CSN ? host.database.migrations().viewAt(value) : VersionReadView.of(host.database.history().atTime(value));
             resolved.put(point, view);
         }
         return view;

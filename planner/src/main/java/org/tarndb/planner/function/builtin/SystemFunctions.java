@@ -212,27 +212,21 @@ final class SystemFunctions implements FunctionLibrary {
                         "[Outcome of a transaction](../guide/transactions.md).",
                         a -> transactionStatus(a, a.text(0)))
                 .volatileResult();
-        d.scalar(
-                        "tarn_purge_restore_points() -> bigint; tarn_purge_restore_points(id bigint, erase_statements boolean = false) -> bigint",
-                        "[Erases](restore-points.md#purging) the restore point of a migration, or all of them, and returns their number.",
-                        SystemFunctions::purgeRestorePoints)
-                .acceptsNulls()
-                .volatileResult();
-    }
+d.scalar("tarn_purge_restore_points() -> bigint; tarn_purge_restore_points(id bigint, erase_statements boolean = false) -> bigint",
+"[Erases](restore-points.md#purging) the restore point of a migration, or all of them, and returns their number.", SystemFunctions::purgeRestorePoints).acceptsNulls().volatileResult();
+}
 
-    private static Object purgeRestorePoints(Arguments a) {
-        SessionServices services = services(a);
-        services.authorizer().requireAdministrator("purge restore points");
-        if ("on".equals(services.setting("transaction_read_only"))) {
-            throw new TarnException(
-                    ErrorCode.READ_ONLY_TRANSACTION, "cannot purge restore points in a read-only transaction");
-        }
-        services.onSideEffect(false);
-        Long id = a.count() == 0 || a.isNull(0) ? null : a.integer(0);
-        boolean erasesText = a.count() > 1 && !a.isNull(1) && a.bool(1);
-        return (long) services.database()
-                .purgeRestorePoints(id, erasesText, a.context().cancellation());
-    }
+private static Object purgeRestorePoints(Arguments a) {
+SessionServices services = services(a);
+services.authorizer().requireAdministrator("purge restore points");
+if ("on".equals(services.setting("transaction_read_only"))) {
+throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot purge restore points in a read-only transaction");
+}
+services.onSideEffect(false);
+Long id = a.count() == 0 || a.isNull(0) ? null : a.integer(0);
+boolean erasesText = a.count() > 1 && !a.isNull(1) && a.bool(1);
+return (long) services.database().purgeRestorePoints(id, erasesText, a.context().cancellation());
+}
 
     private static Object typeOf(Arguments a) {
         return new OidCasts(OidAlias.REGTYPE, ObjectFunctions.names(a)).require((long) TypeOids.of(a.type(0)));
