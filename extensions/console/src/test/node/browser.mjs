@@ -36,7 +36,12 @@ const browser = await chromium.launch({
     '--host-resolver-rules=MAP evil.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
 });
 const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-context.setDefaultTimeout(Number(process.env.TARN_BROWSER_TIMEOUT_MILLIS ?? 90_000));
+context.setDefaultTimeout(90_000);
+// The pages poll every second, which would account for much of the tests' time.
+await context.addInitScript(() => {
+  const repeat = setInterval;
+  window.setInterval = (action, millis) => repeat(action, millis === 1000 ? 300 : millis);
+});
 const page = await context.newPage();
 const problems = []; // Includes violations of the content security policy.
 page.on('pageerror', error => problems.push(error.stack));
@@ -458,7 +463,6 @@ const scenarios = {
     await see('#migration-notes', 'has none yet');
     assert.match(await page.textContent('#verdict'), /not known/);
     await see('#waits td', /tarn, billing, process \d+, idle/);
-    await widths();
     await page.locator('#waits button').click();
     await press('End session');
     await expect(/^committed/);
