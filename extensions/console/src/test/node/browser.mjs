@@ -37,11 +37,6 @@ const browser = await chromium.launch({
 });
 const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
 context.setDefaultTimeout(90_000);
-// The pages poll every second, which would account for much of the tests' time.
-await context.addInitScript(() => {
-  const repeat = setInterval;
-  window.setInterval = (action, millis) => repeat(action, millis === 1000 ? 300 : millis);
-});
 const page = await context.newPage();
 const problems = []; // Includes violations of the content security policy.
 page.on('pageerror', error => problems.push(error.stack));
@@ -384,7 +379,8 @@ const scenarios = {
     await startForwarded();
     let columns = 0;
     let applied = 0;
-    const migration = (gate = '') => `ALTER TABLE t ADD c${columns++} int; ${gate} UPDATE t SET n = n + 1`;
+    const migration = (gate = '') =>
+      `SET lock_timeout = '5min'; ALTER TABLE t ADD c${columns++} int; ${gate} UPDATE t SET n = n + 1`;
     const expect = async verdict => {
       await see('#migrate[aria-disabled=false]');
       await see('#verdict', verdict);
@@ -641,7 +637,7 @@ const scenarios = {
   /** ConsoleTest runs this on the leader a. The second console belongs to the follower b. */
   async failover() {
     const [onB, writer] = [await connect(secondAddress), await connect()];
-    const migration = 'ALTER TABLE t ADD IF NOT EXISTS c int; UPDATE t SET n = n + 1';
+    const migration = "SET lock_timeout = '5min'; ALTER TABLE t ADD IF NOT EXISTS c int; UPDATE t SET n = n + 1";
     const leads = run => until('SELECT pg_is_in_recovery()::text', 'false', run);
     await startForwarded();
     await open('Migrations');

@@ -155,6 +155,9 @@ final class RequestHandler implements HttpHandler {
             return;
         }
         exchange.getResponseHeaders().set("Content-Type", "application/json");
+        // On a reused connection, Nagle's algorithm and a delayed acknowledgment hold up each reply for 40 ms. Only a
+        // system property, which would also affect the application's servers, turns that off.
+        exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(200, 0);
         try (JsonGenerator json = jsonFactory.createGenerator(exchange.getResponseBody())) {
             // After an unexpected exception, the page must not mistake the output for a complete result.

@@ -13,7 +13,7 @@ function chart(id, ...series) {
   const plot = new uPlot({
     width: 400, height: 130, cursor: { drag: { x: false }, y: false },
     scales: {
-      x: { range: (_, min, max) => [max - CHART_SECONDS, max] },
+      x: { range: (_, min, max) => [-CHART_SECONDS, 0].map(offset => (max ?? Date.now() / 1000) + offset) },
       y: { range: (_, min, max) => [0, max * 1.2 || 1] },
     },
     axes: [{ ...axis, size: 24, space: 90, values: (_, ticks) => ticks.map(clock) }, axis],
