@@ -173,6 +173,17 @@ class UndoScriptTest {
     }
 
     @Test
+    void repairsWithoutScanningEarlierVersions() throws SQLException {
+        migrate("UPDATE t SET a = 'x'");
+        String reads = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables WHERE relname = 't'";
+        long before = Long.parseLong(query(reads).get(0));
+        undo("UPDATE t SET c = 0 WHERE id = 1");
+        long rows = Long.parseLong(query(reads).get(0)) - before;
+        // The first run reads three versions of 1,200 rows, and so does its verification under assertions.
+        assertTrue(rows >= 3 * 1200 && rows < 6 * 1200 + 100, rows + " rows");
+    }
+
+    @Test
     void neverCascadesToNewerRows() throws SQLException {
         run(writer, "CREATE TABLE u (id int REFERENCES t ON DELETE CASCADE)");
         migrate("ALTER TABLE t ALTER c SET DEFAULT 1; INSERT INTO t VALUES (1300, 'm')");
