@@ -42,7 +42,8 @@ const problems = []; // Includes violations of the content security policy.
 page.on('pageerror', error => problems.push(error.stack));
 let link; // The forwarder, if the scenario uses one.
 const isExpected = text => link && /^Failed to load resource: (net::ERR_|.* 401)/.test(text);
-page.on('console', message => message.type() === 'error' && !isExpected(message.text()) && problems.push(message.text()));
+page.on('console', message => message.type() === 'error' && !isExpected(message.text())
+  && problems.push(message.text()));
 page.on('request', request => [origin, link?.origin].includes(new URL(request.url()).origin)
   || problems.push(request.url()));
 

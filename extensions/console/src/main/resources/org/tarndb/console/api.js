@@ -52,8 +52,8 @@ export async function call(action, session = '', body = '', timeoutMillis = TIME
   };
   const lost = () => Promise.reject(Object.assign(new Error('The console is not reachable.'), { lost: true }));
   const signal = timeoutMillis ? AbortSignal.timeout(timeoutMillis) : null;
-  const response = await fetch(`api/${action}`, { method: 'POST', headers, body, signal, keepalive: action === 'close' })
-    .catch(lost);
+  const request = { method: 'POST', headers, body, signal, keepalive: action === 'close' };
+  const response = await fetch(`api/${action}`, request).catch(lost);
   if (!response.ok) throw new Error(await response.text().catch(lost));
   const reply = await response.json().catch(lost);
   if (reply.repeated) await lost();

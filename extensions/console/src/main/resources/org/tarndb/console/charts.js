@@ -34,7 +34,8 @@ export function sample(metrics) {
     seconds: Date.now() / 1000, commits: metrics['transactions.commits'], nanos: metrics['transactions.time'],
   };
   if (now.seconds - previous?.seconds < 0.5) return; // The rate of a short interval is imprecise.
-  const add = (...values) => values.forEach((value, i) => { samples[i] = [...samples[i].slice(-CHART_SECONDS), value]; });
+  const add = (...values) =>
+    values.forEach((value, i) => { samples[i] = [...samples[i].slice(-CHART_SECONDS), value]; });
   if (now.seconds - previous?.seconds > GAP_SECONDS) {
     add(now.seconds, null, null, null); // The line does not bridge a time without samples.
   } else if (previous) {

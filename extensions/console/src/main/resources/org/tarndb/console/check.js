@@ -36,7 +36,8 @@ export async function check({ steps, implicit }, session, isCanceled, report) {
       else if (locked && method !== 'instant') label('blocking', 'Writers wait for the earlier LOCK TABLE.');
       else label(method ?? 'online', field('Work').join('\n'));
 
-      const affectsPlans = /^(re)?set\s+(local\s+|session\s+)?(search_path|schema|online_d[dm]l|all)\b/i.test(step.text);
+      const affectsPlans =
+        /^(re)?set\s+(local\s+|session\s+)?(search_path|schema|online_d[dm]l|all)\b/i.test(step.text);
       const defines = /^(create|alter|drop)\b/i.test(step.text) && method === 'instant' && deferred;
       if (affectsPlans || (session.inTransaction && defines && !readOnly)) {
         await session.run(step.text).catch(error => {

@@ -3,7 +3,9 @@ import { select } from './api.js';
 import { CHECK_NAME } from './check.js';
 import { button, byId, count, duration, element, number, onClick, shorten, size } from './widgets.js';
 
-export const STATUS_STYLES = { committed: 'online', failed: 'error', running: 'instant', started: 'instant', unknown: 'warning' };
+export const STATUS_STYLES = {
+  committed: 'online', failed: 'error', running: 'instant', started: 'instant', unknown: 'warning',
+};
 const PAGE_ROWS = 10;
 const rows = new Map();
 let limit = PAGE_ROWS;
@@ -17,7 +19,8 @@ function historyRow(id, onUndo) {
   const [facts, error] = [element('small.muted'), element('small.failure')];
   const undo = button('Undo…', () => onUndo(id));
   undo.ariaLabel = `Undo migration ${id}`;
-  const node = element('div.migration', badge, element('details', element('summary', title), script), undo, facts, error);
+  const node = element('div.migration',
+    badge, element('details', element('summary', title), script), undo, facts, error);
   const set = (part, text) => part.textContent === text || (part.textContent = text);
   return Object.assign(node, {
     update(row) {
@@ -44,7 +47,8 @@ export async function showHistory(onUndo) {
       extract(epoch FROM started) AS started, extract(epoch FROM ended) AS ended,
       extract(epoch FROM writers_waited) AS waited, extract(epoch FROM restore_point_until) AS until
     FROM information_schema.tarn_migrations
-    WHERE application_name IS DISTINCT FROM '${CHECK_NAME}' OR outcome = 'committed' ORDER BY id DESC LIMIT ${limit + 1}`);
+    WHERE application_name IS DISTINCT FROM '${CHECK_NAME}' OR outcome = 'committed'
+    ORDER BY id DESC LIMIT ${limit + 1}`);
   byId('older').parentNode.hidden = latest.length <= limit;
   const shown = latest.slice(0, limit);
   rows.forEach((row, id) => shown.some(other => other.id === id) || (row.remove(), rows.delete(id)));

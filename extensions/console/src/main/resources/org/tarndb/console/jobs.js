@@ -18,7 +18,8 @@ function jobRow(job) {
   limit.addEventListener('change', async () => {
     const sent = edits;
     // Only an empty field removes the limit. A field with other text than a number has an empty value too.
-    if (limit.validity.valid) await alter(`SET (max_rows_per_second = ${limit.value ? Number(limit.value) : 'DEFAULT'})`);
+    const rate = limit.value ? Number(limit.value) : 'DEFAULT';
+    if (limit.validity.valid) await alter(`SET (max_rows_per_second = ${rate})`);
     else byId('job-error').replaceChildren(errorBox(new Error('The rate limit must be a whole number of at least 1.')));
     if (edits === sent) edits = 0;
   });

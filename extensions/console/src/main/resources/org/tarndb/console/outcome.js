@@ -38,7 +38,8 @@ function save(run) {
   }
   store('applied', applied);
   // An error or a notice can quote its statement.
-  const hide = step => isSecret(step.text) ? { ...step, text: '(hidden)', note: '', notices: [], error: undefined } : step;
+  const hide = step =>
+    isSecret(step.text) ? { ...step, text: '(hidden)', note: '', notices: [], error: undefined } : step;
   if (run === latest) store('migration', { ...run, steps: run.steps.map(hide) });
 }
 
@@ -136,7 +137,8 @@ export function summary(run) {
   const names = outcomes.map(name => name === 'skipped' ? 'not run' : name);
   const distinct = [...new Set(names)];
   if (distinct.length > 1) {
-    return distinct.map(name => `${count(names.filter(other => other === name).length, 'transaction')} ${name}`).join(', ');
+    return distinct.map(name => `${count(names.filter(other => other === name).length, 'transaction')} ${name}`)
+      .join(', ');
   }
   const millis = run.steps.reduce((sum, step) => sum + step.millis, 0);
   const timed = distinct[0] === 'committed' && run.steps.every(step => step.millis > 0 && step.kind !== 'nowait');
@@ -144,8 +146,8 @@ export function summary(run) {
 }
 
 /**
- * Returns the first statement that would be applied again, with the status of its earlier run, or undefined. The history
- * adds the migrations of other tabs and nodes.
+ * Returns the first statement that would be applied again, with the status of its earlier run, or undefined. The
+ * history adds the migrations of other tabs and nodes.
  */
 export async function findRepetition(plan) {
   const rows = await select(`

@@ -170,7 +170,8 @@ function diagram(tables, foreignKeys, selected) {
     return element('path', { d }, element('title', definition));
   };
   const qualifies = new Set(drawn.map(({ table }) => table.schema)).size > 1;
-  const label = table => qualifies ? `${shorten(table.schema, Math.max(8, 22 - table.name.length))}.${table.name}` : table.name;
+  const label = table =>
+    qualifies ? `${shorten(table.schema, Math.max(8, 22 - table.name.length))}.${table.name}` : table.name;
   const box = ({ table, columns, x, y, height }) => element(table === selected ? 'g.selected' : 'g',
     { transform: `translate(${x},${y})` }, element('title', fullName(table)),
     element('rect', { width: BOX_WIDTH, height, rx: 6 }), element('path', { d: `M0,${LINE_HEIGHT + 2}h${BOX_WIDTH}` }),

@@ -21,7 +21,8 @@ export const enable = (node, enabled) => node.setAttribute('aria-disabled', !ena
 
 /** Sets the action of a button. Unless the action is repeatable, a double click counts once. */
 export function onClick(node, action, repeatable = false) {
-  node.addEventListener('click', ({ detail }) => node.ariaDisabled !== 'true' && (repeatable || detail < 2) && action());
+  node.addEventListener('click', ({ detail }) =>
+    node.ariaDisabled !== 'true' && (repeatable || detail < 2) && action());
   return node;
 }
 export const button = (label, action, repeatable) => onClick(element('button', label), action, repeatable);
