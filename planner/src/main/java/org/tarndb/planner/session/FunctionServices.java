@@ -18,6 +18,7 @@ import org.tarndb.planner.function.SessionSequences;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.SessionServices.Prepared;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
+import org.tarndb.planner.function.SessionSummary;
 import org.tarndb.planner.function.StatementStatistics;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.migration.SessionMigration;
@@ -138,6 +139,11 @@ class FunctionServices implements SessionServices {
     @Override
     public Collection<ClientConnection> connections() {
         return session.engine().server().connections.values();
+    }
+
+    @Override
+    public Map<Long, SessionSummary> sessions() {
+        return session.engine().summarizeSessions();
     }
 
     @Override
