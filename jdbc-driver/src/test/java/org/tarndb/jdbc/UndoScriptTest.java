@@ -251,6 +251,32 @@ class UndoScriptTest {
     }
 
     @Test
+    void columnAtOldPositionInheritsNothing() throws SQLException {
+        run(session, """
+                SET DATABASE retention '1 hour';
+                CREATE TABLE u (id int PRIMARY KEY, s text, k int);
+                INSERT INTO u SELECT i, 'old' || repeat('x', 40000 / i), i FROM generate_series(1, 1200) i;
+                COMMENT ON COLUMN u.s IS 'old';
+                CREATE VIEW joined AS SELECT j.k FROM (u JOIN t USING (id)) j;
+                ANALYZE u""");
+        String csn = query("SELECT confirmed_csn FROM information_schema.tarn_database").get(0);
+        run(session, "SET online_ddl = prefer");
+        assertFails("23502", "null", () -> run(session, "ALTER TABLE u DROP s, ADD n text NOT NULL POSITION 2"));
+        assertFails("0A000", "has added", () -> run(session, "BEGIN; ALTER TABLE u ADD x int; ALTER TABLE u DROP x; ALTER TABLE u ADD y int POSITION 4"));
+        run(session, "ROLLBACK; ALTER TABLE u DROP s, ADD n text POSITION 2");
+        assertEquals(List.of("0"), query("SELECT count(n) FROM u"));
+        assertEquals(List.of("0"), query("SELECT count(col_description('u'::regclass, 2))"));
+        assertEquals(List.of("0"), query("SELECT count(*) FROM pg_stats p WHERE p::text LIKE '%old%'"));
+        assertEquals(List.of("1200"), query("SELECT count(k) FROM joined"));
+        run(session, """
+                CREATE TABLE moment AS SELECT confirmed_csn AS csn FROM information_schema.tarn_database;
+                CREATE VIEW w AS SELECT n FROM u AS OF CSN (SELECT csn FROM moment)""");
+        assertEquals(List.of("0"), query("SELECT count(n) FROM w"));
+        run(session, "UPDATE moment SET csn = " + csn);
+        assertFails("42703", "\"n\"", () -> query("SELECT count(n) FROM w"));
+    }
+
+    @Test
     void addsColumnAtPositionOfDroppedOne() throws SQLException {
         run(session, """
                 CREATE TABLE u (x int, y int, id int PRIMARY KEY, c int UNIQUE REFERENCES t CHECK (c > 0));

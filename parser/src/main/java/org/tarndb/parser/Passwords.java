@@ -53,6 +53,6 @@ public final class Passwords {
 
     private static final class Secrets {
         static final Pattern WORDS = Pattern.compile(
-                "(?i)passw|passphrase|identified|secret|crypt|credential|(api|access|private)_?key|\\bkey\\s*+=?\\s*+['$]");
+                "(?i)passw|passphrase|identified|secret|crypt|hmac|credential|(api|access|private)_?key|\\bkey\\s*+=?\\s*+['$]");
     }
 }

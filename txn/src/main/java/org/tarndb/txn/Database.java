@@ -325,14 +325,11 @@ public final class Database implements AutoCloseable {
         if (runtime.journal != null) {
             runtime.journal.startNewFile();
         }
-        List<RestorePoint> points = migrations().release(migrationId, erasesText);
-        Set<Long> ids = new HashSet<>(List.of(confirmedVersion().catalog().historyId()));
-        points.forEach(point -> ids.addAll(point.tableIds()));
-        dump();
-        // Without a restore point, the affected tables are unknown.
-        compact(table -> migrationId == null || points.isEmpty() || ids.contains(table.id()), cancellation);
-        checkpoint();
-        return points.size();
+        return migrations().purge(migrationId, erasesText, tables -> {
+            dump();
+            compact(tables, cancellation);
+            checkpoint();
+        });
     }
 
     /** Returns the versions retained for time travel. */

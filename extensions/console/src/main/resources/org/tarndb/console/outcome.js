@@ -119,7 +119,8 @@ async function askHistory(name, last) {
   if (last.commitsItself) return undefined;
   const [row] = await select(`
     SELECT outcome, error_code AS state, error_message AS message FROM information_schema.tarn_migrations
-    WHERE application_name = ${literal(name)} ORDER BY id DESC LIMIT 1`);
+    WHERE application_name = ${literal(name)}
+    ORDER BY outcome <> 'running', outcome = 'committed', id LIMIT 1`); // REINDEX has an entry for each index.
   if (row && row.outcome !== 'running') return row;
   // The history omits a transaction that only changes a few rows, but the error of its commit has its ID.
   const id = last.error?.hint?.match(/tarn_transaction_status\('([\d-]+)'\)/)?.[1];

@@ -1,6 +1,14 @@
 package org.tarndb.replication;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,8 +37,31 @@ class RestorePointFailoverTest {
                 cluster.assertReads(
                         "5050", node, "SELECT sum(v) FROM t AS OF CSN (SELECT min(csn_before)" + VIEW + ")");
             }
+
+            cluster.write("CREATE TABLE u AS SELECT i AS id, 'Purged!'::text AS s FROM generate_series(1, 1000) i");
+            for (String node : new String[] {"a", "b", "c"}) {
+                cluster.assertReads("1000", node, "SELECT count(*) FROM u");
+                cluster.replica(node).checkpoint();
+                assertTrue(hasRunWith("Purged!", directory.resolve(node)));
+            }
+            cluster.write("ALTER TABLE u DROP s ONLINE");
+            cluster.run(cluster.leader(), "SELECT tarn_purge_restore_points()");
+            cluster.await(() -> !hasRunWith("Purged!", directory));
         } finally {
             cluster.close();
+        }
+    }
+
+    private static boolean hasRunWith(String text, Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".run")).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException | UncheckedIOException e) {
+            return hasRunWith(text, directory); // A node has deleted a file meanwhile.
         }
     }
 }

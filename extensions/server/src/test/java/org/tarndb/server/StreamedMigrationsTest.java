@@ -71,6 +71,8 @@ class StreamedMigrationsTest {
             "ALTER TABLE t ALTER id TYPE bigint, ADD n int DEFAULT 1; INSERT INTO t VALUES (7, 'gone');"
                     + " DELETE FROM t WHERE id IN (1, 7)",
             "ALTER TABLE t ADD n serial; INSERT INTO t VALUES (7, 'gone'); DELETE FROM t WHERE id IN (1, 7)",
+            // A new column with the number of a dropped one.
+            "ALTER TABLE t DROP s; ALTER TABLE t ADD s text DEFAULT 'new' POSITION 2",
             // Partitions.
             "CREATE TABLE r2 PARTITION OF r FOR VALUES FROM (20) TO (30); INSERT INTO r VALUES (21, 'gone'), (22, 'x');"
                     + " DELETE FROM r WHERE id = 21; DROP TABLE r0",

@@ -129,7 +129,10 @@ public record RequiredPrivileges(
                     continue;
                 }
                 if (!required.isHeldBy(holder)) {
-                    throw Authorizer.denied(required.object);
+                    throw required.earlier != null && holder.catalog().object(required.object.id()) == null
+                            ? Authorizer.denied(required.object)
+                                    .withHint("An administrator can read a dropped table. Its owner can, unless it had row-level security.")
+                            : Authorizer.denied(required.object);
                 }
                 if (!required.wasHeldBy(holder)) {
                     throw Authorizer.denied(required.object)

@@ -123,7 +123,7 @@ public final class RowPolicies {
     }
 
     private Expr inEarlierVersion(ColumnRef column, TableDef current, PolicyDef policy) {
-        int ordinal = table.ordinalOfNumber(current.columnNumber(column.index()));
+        int ordinal = table.ordinalOfSameColumn(current, column.index());
         if (ordinal < 0 || !table.columns().get(ordinal).type().equals(column.type())) {
             throw Authorizer.denied(current)
                     .withDetail("Policy \"" + policy.name()

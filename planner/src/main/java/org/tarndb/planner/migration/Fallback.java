@@ -210,7 +210,7 @@ final class Fallback {
         return own == null
                 || !own.name().equals(table.name())
                 || IntStream.range(0, table.columns().size())
-                        .anyMatch(i -> own.ordinalOfNumber(table.columnNumber(i)) < 0)
+                        .anyMatch(i -> own.ordinalOfSameColumn(table, i) < 0)
                 || (hasTruncated && open.state().changes().writeSet().isTruncated(table.id()));
     }
 

@@ -46,9 +46,6 @@ public interface MigrationHost {
     /** Adds the transaction to the history of migrations, unless it is there. */
     void record();
 
-    /** Acts like {@link #record} for a data statement, unless that is one of many batches. */
-    void recordOverwrite(String sql);
-
     // The transaction
 
     /** Returns the transaction that several statements share, or null. */

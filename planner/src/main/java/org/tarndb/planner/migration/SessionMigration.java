@@ -481,7 +481,7 @@ public final class SessionMigration implements MigrationSession {
     }
 
     /** Reports a data statement. Under {@code online_dml}, one that can overwrite rows is recorded whatever its size. */
-    public void beforeData(String sql, RequiredPrivileges privileges) {
+    public void beforeData(RequiredPrivileges privileges) {
         if (host.settings().onlineDml()
                 && !host.readOnly()
                 && privileges.requirements().stream()
@@ -489,7 +489,7 @@ public final class SessionMigration implements MigrationSession {
                                 (required.privilege() == Privilege.UPDATE || required.privilege() == Privilege.DELETE)
                                         && !required.object().name().isTemporary())
                 && isRecording()) {
-            host.recordOverwrite(sql);
+            host.record();
         }
     }
 

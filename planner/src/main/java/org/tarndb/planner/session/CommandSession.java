@@ -215,6 +215,11 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
+    public void recordMigration() {
+        session.transaction().recorder().start(session.transaction().writing(), session.settings(), cancellation());
+    }
+
+    @Override
     public MigrationEntry.@Nullable Origin origin(TableDef table) {
         return table.name().isTemporary() ? null : origin();
     }

@@ -63,13 +63,6 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-    public void recordOverwrite(String sql) {
-        if (!session.transaction().recorder().isBatch(sql)) {
-            record();
-        }
-    }
-
-    @Override
     public @Nullable Transaction open() {
         return session.transaction().open();
     }

@@ -32,20 +32,7 @@ final class MigrationRecorder {
 
     private static final String OMITTED = "...";
 
-    /** The number of transactions in a series that may start with the same data statement and still be recorded. */
-    private static final int MAX_REPETITIONS = 10;
-
-    /** The pause that ends such a series. */
-    private static final long SERIES_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    private static final int MAX_SERIES_SHAPES = 1000;
-
     private final Database database;
-
-    /** The number of transactions in the series that each statement has started, by the hash of its text without literals. */
-    private final Map<Integer, Integer> series = new HashMap<>(0);
-
-    private long seriesEndNanos;
 
     /** The client's statements, whose secrets are hidden only if they turn out to be a migration. */
     private final List<String> statements = new ArrayList<>(0);
@@ -58,6 +45,7 @@ final class MigrationRecorder {
     private @Nullable TarnException error;
 
     private boolean isInStatement;
+    private boolean setsPassword;
 
     /** Whether a transaction has ended during the running statement. */
     private boolean hasEnded;
@@ -72,25 +60,38 @@ final class MigrationRecorder {
         MigrationEntry.Origin origin = new MigrationEntry.Origin(
                 user.id(), user.name(), abbreviate(settings.applicationName(), 256), List.of(), false);
         for (String sql : statements) {
-            origin = with(origin, sql);
+            origin = with(origin, sql, false);
         }
         return origin;
     }
 
-    private static MigrationEntry.Origin with(MigrationEntry.Origin origin, String sql) {
-        boolean hasSecrets = Passwords.mayHaveSecrets(sql);
+    private static MigrationEntry.Origin with(MigrationEntry.Origin origin, String sql, boolean setsPassword) {
+        boolean hasSecrets = setsPassword || Passwords.mayHaveSecrets(sql);
         List<String> texts = new ArrayList<>(origin.statements());
         int room = MAX_LENGTH
                 - texts.stream()
                         .mapToInt(text -> text.length() + STATEMENT_LENGTH)
                         .sum();
         if (room > 0) {
-            texts.add(abbreviate(hasSecrets ? Passwords.redact(Passwords.withoutLiterals(sql)) : sql.strip(), room));
+            texts.add(abbreviate(hasSecrets ? hide(sql) : sql.strip(), room));
         } else if (!texts.get(texts.size() - 1).endsWith(OMITTED)) {
             texts.add(OMITTED);
         }
         return new MigrationEntry.Origin(
                 origin.userId(), origin.userName(), origin.applicationName(), texts, origin.hasSecrets() || hasSecrets);
+    }
+
+    private static String hide(String sql) {
+        return Passwords.redact(Passwords.withoutLiterals(sql));
+    }
+
+    private static MigrationEntry.Origin withoutLiterals(MigrationEntry.Origin origin, boolean hasSecrets) {
+        return new MigrationEntry.Origin(
+                origin.userId(),
+                origin.userName(),
+                origin.applicationName(),
+                origin.statements().stream().map(MigrationRecorder::hide).toList(),
+                hasSecrets);
     }
 
     private static String abbreviate(String text, int length) {
@@ -107,7 +108,7 @@ final class MigrationRecorder {
             return;
         }
         if (running != null) {
-            origin = with(Objects.requireNonNull(origin), sql);
+            origin = with(Objects.requireNonNull(origin), sql, setsPassword);
             running.setOrigin(origin);
         }
         if (running != null || length > MAX_LENGTH) { // The latest statement is the one that may start the migration.
@@ -117,24 +118,13 @@ final class MigrationRecorder {
         length += sql.length() + STATEMENT_LENGTH;
     }
 
-    /**
-     * Counts a data statement, and returns whether it continues a loop of batches. Recording each of those would displace
-     * all other restore points, and would write the table's memtable twice for each batch.
-     */
-    boolean isBatch(String sql) {
+    /** Reports that the transaction sets a password, which a routine may have received from any earlier statement. */
+    void onPassword() {
+        setsPassword = true;
         if (running != null) {
-            return false;
+            origin = withoutLiterals(Objects.requireNonNull(origin), true);
+            running.setOrigin(origin);
         }
-        Clock clock = database.env().clock();
-        if (clock.nanoTime() - seriesEndNanos > 0 || series.size() > MAX_SERIES_SHAPES) {
-            series.clear();
-        }
-        seriesEndNanos = clock.deadlineAfter(SERIES_NANOS);
-        return series.merge(
-                        Passwords.withoutLiterals(sql).hashCode(),
-                        1,
-                        (count, one) -> Math.min(count, MAX_REPETITIONS) + 1)
-                > MAX_REPETITIONS;
     }
 
     /** Starts the entry unless it exists, and makes the commit of the transaction, which may start later, complete it. */
@@ -147,8 +137,11 @@ final class MigrationRecorder {
                                 : transaction.state().owner().statement());
             }
             MigrationEntry.Origin described = originOf(settings, statements);
-            running = database.migrations().start(described, cancellation);
-            origin = described;
+            // A literal may yet become a password, so only the end of the migration stores any.
+            MigrationEntry.Origin first = withoutLiterals(described, setsPassword || described.hasSecrets());
+            running = database.migrations().start(first, cancellation);
+            origin = setsPassword ? first : described;
+            running.setOrigin(origin);
         }
         if (transaction != null) {
             attach(transaction);
@@ -165,6 +158,9 @@ final class MigrationRecorder {
     void onError(TarnException cause) {
         if (running != null && cause.code() != ErrorCode.TRANSACTION_ABORTED) {
             error = cause;
+            if (Passwords.mayHaveSecrets(cause.primaryMessage()) && cause.code() == ErrorCode.SYNTAX_ERROR) {
+                onPassword(); // A routine has built an invalid CREATE USER or ALTER USER.
+            }
         }
     }
 
@@ -200,6 +196,7 @@ final class MigrationRecorder {
         onCommit();
         statements.clear();
         length = 0;
+        setsPassword = false;
         if (ended != null) {
             ended.abort(cause);
         }

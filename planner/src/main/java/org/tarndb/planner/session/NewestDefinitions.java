@@ -101,7 +101,7 @@ final class NewestDefinitions {
             return before.id() == after.id()
                     && before.columns().size() == after.columns().size()
                     && IntStream.range(0, before.columns().size())
-                            .allMatch(i -> before.columnNumber(i) == after.columnNumber(i)
+                            .allMatch(i -> after.ordinalOfSameColumn(before, i) == i
                                     && before.columns()
                                             .get(i)
                                             .name()

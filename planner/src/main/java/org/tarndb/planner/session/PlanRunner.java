@@ -114,7 +114,7 @@ record PlanRunner(
                 transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
             }
             if (plan instanceof DmlPlan || (plan instanceof LockingPlan query && query.writes())) {
-                migration.beforeData(prepared.sql(), prepared.privileges());
+                migration.beforeData(prepared.privileges());
             }
             if (!mayBeStage(plan)) {
                 migration.beforeOrdinary(prepared, context);

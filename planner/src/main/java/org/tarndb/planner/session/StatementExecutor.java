@@ -4,7 +4,10 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Passwords;
+import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
@@ -126,13 +129,17 @@ final class StatementExecutor {
                 timer = engine.timer().schedule(cancellation, limitNanos);
             }
             SessionMigration migration = migrationInUse.get();
+            Statement node = statement.parsed().statement();
             if (isFromClient) {
-                Statement node = statement.parsed().statement();
                 boolean isListed = migration != null
                         && !(node instanceof Commit)
                         && !(node instanceof Rollback
                                 && transaction.savepoints().isEmpty());
                 transaction.recorder().beforeStatement(isListed ? statement.sql() : null);
+            } else if (caller != null
+                    && (node instanceof CreateUser || node instanceof AlterUser)
+                    && Passwords.mayHaveSecrets(statement.sql())) {
+                transaction.recorder().onPassword();
             }
             boolean online = migration != null && migration.choice().mayStage();
             if (online && PlanRunner.mayBeStage(statement.planned().executable())) {

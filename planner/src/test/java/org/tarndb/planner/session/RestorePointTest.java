@@ -174,6 +174,18 @@ class RestorePointTest {
     }
 
     @Test
+    void vacuumKeepsDroppedColumnOfRestorePoint() {
+        open(DIRECTORY);
+        run(TABLE, "INSERT INTO t SELECT i, i, 'row ' || i FROM generate_series(1, 500) i", "CHECKPOINT");
+        run("SET online_ddl = prefer", "ALTER TABLE t DROP s", "VACUUM");
+        check("[[500]]", "SELECT count(s)" + asOf("t", "before", 1));
+        run("ALTER TABLE t DROP v", "VACUUM FULL");
+        cutPower(1);
+        check("[[500, 500]]", "SELECT count(s), count(v)" + asOf("t", "before", 1));
+        check("[[500]]", "SELECT count(v)" + asOf("t", "before", 2));
+    }
+
+    @Test
     void recordsEachOutcome() {
         create();
         run("SET application_name = 'app'", "CREATE TEMP TABLE scratch (a int)", "UPDATE t SET v = 1");
@@ -183,7 +195,7 @@ class RestorePointTest {
         check("error 23505", "ALTER TABLE t ADD UNIQUE (v)");
         check("error 23505", "CREATE UNIQUE INDEX ON t (v) ONLINE");
         run("CREATE INDEX ON t (v) ONLINE", "UPDATE t SET v = id ONLINE", "ALTER TABLE t DROP s ONLINE");
-        run("ALTER TABLE t ADD FOREIGN KEY (v) REFERENCES t ONLINE", "REINDEX TABLE t ONLINE");
+        run("ALTER TABLE t ADD FOREIGN KEY (v) REFERENCES t ONLINE");
         run("BEGIN", "SELECT now()", "ALTER TABLE t ALTER v TYPE bigint", "COMMIT"); // This one blocks.
         run("SET online_ddl = off", "ALTER TABLE t ADD c int");
 
@@ -210,9 +222,96 @@ class RestorePointTest {
         check("[[1, committed], [2, committed]]", "SELECT id, outcome" + VIEW);
         check("[[820]]", "SELECT sum(v)" + asOf("t", "before", 1));
         check("[[41]]", "SELECT count(*)" + asOf("t", "before", 2));
+    }
 
-        run(ROWS, "DO $$ BEGIN FOR i IN 1..200 LOOP UPDATE t SET v = 1 WHERE id = i; COMMIT; END LOOP; END $$");
-        check("[[12, 12]]", "SELECT count(*), count(restore_point_until)" + VIEW);
+    @Test
+    void loopDisplacesOnlyOtherBatches() {
+        create();
+        run("SET online_dml = on", "UPDATE t SET v = 0", "CREATE TABLE progress AS SELECT 0 AS last");
+        run("DO $$ BEGIN FOR i IN 1..120 LOOP UPDATE t SET v = i WHERE id = 1 + i % 40;"
+                + " UPDATE progress SET last = i; COMMIT; END LOOP; END $$");
+        run("UPDATE t SET v = 5 WHERE id = 1");
+        check("[[123, 12]]", "SELECT count(*), count(restore_point_until)" + VIEW);
+        check("[[820]]", "SELECT sum(v)" + asOf("t", "before", 1));
+        check("[[120]]", "SELECT v" + asOf("t", "before", 123) + " WHERE id = 1");
+
+        for (int i = 0; i < 11; i++) {
+            run("UPDATE t SET v = " + (1000 + i));
+        }
+        check("[[1009]]", "SELECT max(v)" + asOf("t", "before", 134));
+    }
+
+    @Test
+    void harmlessMigrationsAndOtherUsersDisplaceNoData() {
+        create();
+        run("CREATE USER other", "GRANT CREATE ON SCHEMA public TO other", "ALTER TABLE t DROP s");
+        run("DO $$ BEGIN FOR i IN 101..210 LOOP COMMENT ON TABLE t IS 'x'; INSERT INTO t VALUES (i); COMMIT;"
+                + " END LOOP; END $$");
+        run("SET SESSION AUTHORIZATION other", "CREATE TABLE u (a int)");
+        run("DO $$ BEGIN FOR i IN 1..105 LOOP TRUNCATE u; INSERT INTO u VALUES (i); COMMIT; END LOOP; END $$");
+        run("RESET SESSION AUTHORIZATION");
+        check("[[40]]", "SELECT count(s)" + asOf("t", "before", 3));
+        check("[[other, 102], [tarn, 101]]", "SELECT user_name, count(restore_point_until)" + VIEW + " GROUP BY 1 ORDER BY 1");
+    }
+
+    @Test
+    void stagedBatchIsBatch() {
+        options = TestStorage.LSM.optionsWithShadowTables();
+        open(DIRECTORY);
+        run(TABLE, "INSERT INTO t SELECT i, i FROM generate_series(1, 3000) i", "SET online_ddl = prefer");
+        for (int i = 0; i < 12; i++) {
+            run("UPDATE t SET v = 0 WHERE v % 20 = " + (i + 1) + " ONLINE");
+        }
+        check("[[12, 10]]", "SELECT count(*), count(restore_point_until)" + VIEW);
+    }
+
+    @Test
+    void recordsMaintenanceJobsWithoutRestorePoints() {
+        open(DIRECTORY);
+        run(TABLE, ROWS, "CREATE INDEX i ON t (v)", "CREATE MATERIALIZED VIEW m AS SELECT id, 1 / v AS r FROM t");
+        run("CREATE UNIQUE INDEX ON m (id)", "SET application_name = 'app'", "DELETE FROM t WHERE id = 1");
+        run("REFRESH MATERIALIZED VIEW CONCURRENTLY m", "DELETE FROM t WHERE id = 2");
+        run("REFRESH MATERIALIZED VIEW m ONLINE", "UPDATE t SET v = 0");
+        check("error 22012", "REFRESH MATERIALIZED VIEW m ONLINE");
+        run("REINDEX INDEX i ONLINE NOWAIT WITH (max_rows_per_second = 1)", "CHECKPOINT");
+        cutPower(1);
+        check("[[running]]", "SELECT outcome" + VIEW + " WHERE id = 3");
+        run("ALTER JOB i SET (max_rows_per_second = DEFAULT)", "ALTER JOB i WAIT");
+        check(
+                "[[app, committed, null, REFRESH], [app, failed, 22012, REFRESH], [app, committed, null, REINDEX]]",
+                "SELECT application_name, outcome, error_code, left(statements[1], 7)" + VIEW
+                        + " WHERE restore_point_until IS NULL");
+        assertNull(engine.database().migrations().lastCommitted());
+    }
+
+    @ParameterizedTest
+    @CsvSource(quoteCharacter = '"', value = {
+        "CALL add_user('hunter2'), committed null",
+        "CALL add_user('hunter2'' x'), failed 42601",
+        "DO $$ BEGIN CALL add_user('hunter2'); RAISE 'hunter2'; END $$, failed P0001",
+    })
+    void hidesArgumentsOfRoutineThatSetsPassword(String sql, String outcome) {
+        open(DIRECTORY);
+        run("CREATE PROCEDURE add_user(p text) LANGUAGE plpgsql AS"
+                + " $$ BEGIN CREATE TABLE home (); EXECUTE $q$CREATE USER a PASSWORD '$q$ || p || chr(39); END $$");
+        run("SET online_ddl = prefer", "BEGIN", "SET my.word = 'hunter2'");
+        perform(() -> List.of(sql, outcome.startsWith("failed") ? "ROLLBACK" : "COMMIT").forEach(client::outcome));
+        check("[[" + outcome.replace(" ", ", ") + "]]", "SELECT outcome, error_code" + VIEW);
+        check("[[1, 0]]", "SELECT count(*), count(*) FILTER (WHERE m::text LIKE '%hunter%')" + VIEW + " m");
+        assertFalse(isOnDisk("hunter2"));
+    }
+
+    @Test
+    void columnAtOldPositionIsAnotherColumn() {
+        open(DIRECTORY);
+        run(TABLE, ROWS, "CREATE USER c", "GRANT SELECT (id, s) ON t TO c", "SET online_ddl = prefer");
+        run("BEGIN", "ALTER TABLE t DROP s", "ALTER TABLE t ADD n text POSITION 3", "COMMIT");
+        check("[[40]]", "SELECT count(s)" + asOf("t", "before", 1));
+        run("GRANT SELECT (n) ON t TO c", "CHECKPOINT");
+        cutPower(1);
+        run("SET SESSION AUTHORIZATION c");
+        check("[[0]]", "SELECT count(n) FROM t");
+        check("error 42501", "SELECT count(s)" + asOf("t", "before", 1));
     }
 
     @Test

@@ -84,7 +84,15 @@ public record Authorizer(Catalog catalog, long userId) {
                                 .anyMatch(column -> has(column, privilege))
                         : columns.stream()
                                 .allMatch(name -> relation.ordinalOf(name) >= 0
+                                        && !hasLostNumber(relation, name)
                                         && has(ObjectAddress.column(relation, name), privilege)));
+    }
+
+    /** Returns whether the address of a column in another version of a table does not denote it in this catalog. */
+    private boolean hasLostNumber(SchemaObject relation, String column) {
+        return relation instanceof TableDef other
+                && catalog.object(other.id()) instanceof TableDef table
+                && table.ordinalOfSameColumn(other, other.ordinalOf(column)) < 0;
     }
 
     /**

@@ -30,7 +30,7 @@ import org.tarndb.storage.type.ExtensionType;
  * size, not to the number of objects. See docs/internals/catalog.md.
  */
 @StoredAs(CatalogCodec.StoredCatalog.class)
-public final class Catalog implements NameSource {
+public final class Catalog implements NameSource, PartitionHierarchy {
     /** The name of the main database, which is the first part of its fully qualified table names. */
     public static final String SQL_NAME = "tarn";
 
@@ -339,7 +339,7 @@ public final class Catalog implements NameSource {
         return !graph.deferring().isEmpty();
     }
 
-    /** Returns the table or {@linkplain #shadows shadow table} with an ID, or null. */
+    @Override
     public @Nullable TableDef table(long id) {
         return object(id) instanceof TableDef table ? table : graph.shadows().get(id);
     }
@@ -697,19 +697,9 @@ public final class Catalog implements NameSource {
                 .orElse(null);
     }
 
-    /** Returns the foreign keys that reference a table, including self-references. */
+    @Override
     public List<ForeignKeyReference> referencesTo(long tableId) {
         return graph.referencesTo(tableId);
-    }
-
-    /** Returns the foreign keys that reference the rows of a table, either directly or through an ancestor. */
-    public List<ForeignKeyReference> referencesToRowsOf(TableDef table) {
-        List<ForeignKeyReference> own = referencesTo(table.id());
-        TableDef parent = parentOf(table);
-        List<ForeignKeyReference> above = parent == null ? List.of() : referencesToRowsOf(parent);
-        return above.isEmpty()
-                ? own
-                : Stream.concat(own.stream(), above.stream()).toList();
     }
 
     /** Returns the highest object ID assigned so far. IDs are never reused. */
@@ -919,31 +909,7 @@ public final class Catalog implements NameSource {
         return new Catalog(schemas, changed, highestId, properties, publications, comments, access, streams).pruned(id);
     }
 
-    /** Returns the table of which an object is a partition, or null. */
-    public @Nullable TableDef parentOf(@Nullable SchemaObject object) {
-        return object instanceof TableDef table && table.partitionBound() != null
-                ? table(table.partitionBound().parentId())
-                : null;
-    }
-
-    /** Returns a table followed by its parent and the parent's ancestors. */
-    public List<TableDef> withAncestors(TableDef table) {
-        return Stream.iterate(table, Objects::nonNull, this::parentOf).toList();
-    }
-
-    /** Returns the partitions of a partitioned table of this catalog. */
-    public Partitions partitions(TableDef table) {
-        Partitions partitions = table.partitions;
-        if (partitions == null) {
-            partitions = new Partitions(table, partitionsOf(table));
-            if (Objects.equals(table.partitionKey(), requireTable(table.id()).partitionKey())) {
-                table.partitions = partitions;
-            }
-        }
-        return partitions;
-    }
-
-    /** Returns the direct partitions of any table, in creation order. */
+    @Override
     public List<TableDef> partitionsOf(TableDef table) {
         List<TableDef> found = new ArrayList<>(0);
         if (table.isPartitioned()) {
@@ -957,65 +923,6 @@ public final class Catalog implements NameSource {
             }
         }
         return found;
-    }
-
-    /** Returns a table and its partitions at all levels, each before its own partitions. */
-    public List<TableDef> withPartitions(TableDef table) {
-        List<TableDef> found = new ArrayList<>(List.of(table));
-        for (TableDef partition : partitionsOf(table)) {
-            found.addAll(withPartitions(partition));
-        }
-        return found;
-    }
-
-    /** Returns the tables that store the rows of a table, which is the table itself unless it is partitioned. */
-    public List<TableDef> leavesOf(TableDef table) {
-        List<TableDef> leaves = withPartitions(table);
-        leaves.removeIf(TableDef::isPartitioned);
-        return leaves;
-    }
-
-    /** Returns whether a row of a table is within its bound and those of its ancestors. */
-    public boolean isInBounds(TableDef table, Partitions.Row row) {
-        for (TableDef level = table, parent; (parent = parentOf(level)) != null; level = parent) {
-            if (partitions(parent).find(table, row) != level.id()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Returns the part of a parent that an index, constraint or trigger of a partition is a copy of, or null. */
-    public @Nullable ObjectAddress inheritedFrom(ObjectAddress part) {
-        boolean hasId = part.kind().isPart() && part.kind() != ObjectKind.COLUMN && part.kind() != ObjectKind.DEFAULT;
-        TableDef table = hasId ? table(part.id()) : null;
-        Long id = table == null ? null : table.parentPart(part.part());
-        TableDef parent = parentOf(table);
-        return id == null || parent == null ? null : parent.addressOfPart(id);
-    }
-
-    /** Returns the address of a part, followed by those of its copies in the partitions at all levels. */
-    public List<ObjectAddress> withCopies(ObjectAddress part) {
-        List<ObjectAddress> found = new ArrayList<>(List.of(part));
-        for (TableDef partition :
-                object(part.id()) instanceof TableDef table ? partitionsOf(table) : List.<TableDef>of()) {
-            long id = partition.inheritedPart(part.part());
-            if (id != PartitionBound.NO_PART) {
-                found.addAll(withCopies(ObjectAddress.of(part.kind(), partition.id(), id)));
-            }
-        }
-        return found;
-    }
-
-    /** Returns whether every leaf partition has a copy of an index or the primary key. This is true of a leaf. */
-    public boolean isOnAllPartitions(TableDef table, long indexId) {
-        for (TableDef partition : partitionsOf(table)) {
-            long id = partition.inheritedPart(indexId);
-            if (id == PartitionBound.NO_PART || !isOnAllPartitions(partition, id)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Removes the comments and privileges of the addresses with an ID that no longer exist. */
@@ -1092,7 +999,7 @@ public final class Catalog implements NameSource {
         return table == null ? ObjectAddress.table(id) : ObjectAddress.of(table);
     }
 
-    /** Returns a table that must exist. */
+    @Override
     public TableDef requireTable(long tableId) {
         TableDef table = table(tableId);
         if (table == null) {

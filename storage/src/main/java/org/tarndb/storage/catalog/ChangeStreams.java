@@ -89,7 +89,7 @@ public record ChangeStreams(
                     member.filter() == null ? List.of() : member.filter().columns(old);
             for (int i = 0; i < old.columns().size(); i++) {
                 ColumnDef column = old.columns().get(i);
-                int ordinal = table.ordinalOfNumber(old.columnNumber(i));
+                int ordinal = table.ordinalOfSameColumn(old, i);
                 if (ordinal < 0
                         && (filtered.contains(column) || member.columnNumbers().contains(old.columnNumber(i)))) {
                     throw new TarnException(

@@ -8,12 +8,22 @@ import org.tarndb.storage.format.Stored;
  * The definitions, and the affected tables, as they were just before and just after the commit of a migration. The
  * catalogs share all other objects with the database's. Immutable. See docs/internals/migrations.md.
  *
+ * @param userId the session user of the migration
  * @param csn the CSN of the commit. The earlier state is that of the preceding number.
  * @param micros the time of the commit
  */
-public record RestorePoint(long migrationId, long csn, long micros, Catalog before, Catalog after, List<Table> tables) {
+public record RestorePoint(long migrationId, long userId, Loss loss, long csn, long micros, Catalog before, Catalog after, List<Table> tables) {
     /** The option that marks the shadow tables of restore points. */
     public static final String OPTION = "restore_point";
+
+    /** What a migration has dropped or overwritten, in descending order of importance. */
+    public enum Loss {
+        DATA,
+        /** A small part of the rows, without DDL, as in one of many batches. */
+        FEW_ROWS,
+        /** No stored value. */
+        NONE
+    }
 
     /**
      * A table whose rows are kept. The two IDs name shadow tables, and are equal if the migration has changed no row. A
@@ -31,7 +41,9 @@ public record RestorePoint(long migrationId, long csn, long micros, Catalog befo
             @Stored(3) long micros,
             @Stored(4) CatalogDifference before,
             @Stored(5) CatalogDifference after,
-            @Stored(6) List<Table> tables) {}
+            @Stored(6) List<Table> tables,
+@Stored(7) long userId,
+@Stored(8) Loss loss) {}
 
     public RestorePoint {
         tables = List.copyOf(tables);
@@ -60,7 +72,7 @@ public record RestorePoint(long migrationId, long csn, long micros, Catalog befo
                     point.micros,
                     CatalogDifference.between(point.before, point.after),
                     CatalogDifference.between(point.after, newer),
-                    point.tables));
+                    point.tables, point.userId, point.loss));
             newer = point.before;
         }
         return stored;
@@ -72,7 +84,7 @@ public record RestorePoint(long migrationId, long csn, long micros, Catalog befo
         for (StoredPoint point : stored) {
             Catalog after = point.after.applyTo(newer);
             newer = point.before.applyTo(after);
-            points.add(0, new RestorePoint(point.migrationId, point.csn, point.micros, newer, after, point.tables));
+            points.add(0, new RestorePoint(point.migrationId, point.userId, point.loss, point.csn, point.micros, newer, after, point.tables));
         }
         return points;
     }

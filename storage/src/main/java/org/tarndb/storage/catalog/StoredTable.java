@@ -26,6 +26,7 @@ record StoredTable(
         @Stored(8) List<CheckDef> checks,
         @Stored(9) List<ForeignKeyDef> foreignKeys,
         @Stored(10) List<Integer> droppedColumnNumbers,
+        @Stored(36) List<Integer> reusedColumnNumbers,
         @Stored(11) int schemaId,
         @Stored(12) int lastColumnId,
         @Stored(13) List<Integer> columnIds,
@@ -57,6 +58,7 @@ record StoredTable(
                 table.checks(),
                 table.foreignKeys(),
                 table.droppedColumnNumbers(),
+                table.reusedColumnNumbers,
                 table.schemas().schemaId(),
                 table.lastColumnId(),
                 table.schemas().columns().stream().map(RowSchemas.Column::id).toList(),
@@ -106,6 +108,7 @@ record StoredTable(
                 .triggers(triggers, disabledKeyIds)
                 .rowSecurity(rowSecurity)
                 .droppedColumnNumbers(droppedColumnNumbers)
+                .reusedColumnNumbers(reusedColumnNumbers)
                 .lastIndexBeforeKey(lastIndexBeforeKey)
                 .keyIncluded(keyIncluded)
                 .jobs(jobs, completedJobId)

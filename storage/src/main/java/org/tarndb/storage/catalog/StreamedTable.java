@@ -218,7 +218,7 @@ public final class StreamedTable {
             Route route, StreamedTable earlier, Route earlierRoute, BiPredicate<SqlType, SqlType> isSameType) {
         for (String name : route.columns) {
             int ordinal = table.ordinalOf(name);
-            int source = earlier.table.ordinalOfNumber(table.columnNumber(ordinal));
+            int source = earlier.table.ordinalOfSameColumn(table, ordinal);
             if ((earlierRoute.columns.contains(name) && earlier.table.ordinalOf(name) != source)
                     || (source < 0
                             ? table.missingValue(ordinal) != null

@@ -40,14 +40,12 @@ public final class TableAlterations {
         int ordinal = number == 0 ? table.columns().size() : number - 1 - dropped.indexOf(number);
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.add(ordinal, column);
-        return (number == 0 ? table.toBuilder() : renumbered(table, other -> other < ordinal ? other : other + 1))
-                .columns(columns)
-                .droppedColumnNumbers(
-                        number == 0
-                                ? dropped
-                                : dropped.stream()
-                                        .filter(other -> other != number)
-                                        .toList())
+        TableBuilder builder = number == 0
+                ? table.toBuilder()
+                : renumbered(table, other -> other < ordinal ? other : other + 1)
+                        .droppedColumnNumbers(dropped.stream().filter(other -> other != number).toList())
+                        .reusedColumnNumbers(Stream.concat(table.reusedColumnNumbers.stream(), Stream.of(number)).toList());
+        return builder.columns(columns)
                 .schemas(table.schemas().withColumn(ordinal, column.type(), missingValue))
                 .build();
     }

@@ -26,6 +26,7 @@ public final class TableBuilder {
     RowSecurity rowSecurity;
 
     List<Integer> droppedColumnNumbers = List.of();
+    List<Integer> reusedColumnNumbers = List.of();
     List<JobDef> jobs = List.of();
     long completedJobId;
 
@@ -145,6 +146,11 @@ public final class TableBuilder {
     public TableBuilder statementJob(@Nullable StatementJobDef changed, long completedId) {
         statementJob = changed;
         completedStatementId = completedId;
+        return this;
+    }
+
+    TableBuilder reusedColumnNumbers(List<Integer> changed) {
+        reusedColumnNumbers = changed;
         return this;
     }
 

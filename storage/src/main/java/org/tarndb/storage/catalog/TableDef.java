@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +59,10 @@ public final class TableDef implements SchemaObject {
     private final boolean hasComputedUniqueIndex;
     private final boolean hasInvertedIndex;
     private final List<Integer> droppedColumnNumbers;
+
+    /** The numbers that new columns have taken from dropped ones, once for each time. */
+    final List<Integer> reusedColumnNumbers;
+
     private final TableJobs jobs;
     final @Nullable Materialization materialization;
     private final @Nullable String icuLocale;
@@ -102,6 +107,7 @@ public final class TableDef implements SchemaObject {
         this.disabledKeyIds = List.copyOf(builder.disabledKeyIds);
         this.rowSecurity = builder.rowSecurity;
         this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
+        this.reusedColumnNumbers = List.copyOf(builder.reusedColumnNumbers);
         this.declaredColumns = rowChecks.isEmpty() ? columns : List.copyOf(requireValues(rowChecks));
         this.schemas = builder.schemas != null ? builder.schemas : RowSchemas.initial(columnTypes());
         this.keyCodec = primaryKey.isEmpty() ? KeyCodec.ROW_ID : primaryKeyCodec();
@@ -171,6 +177,7 @@ public final class TableDef implements SchemaObject {
                 .triggers(triggers, disabledKeyIds)
                 .rowSecurity(rowSecurity)
                 .droppedColumnNumbers(droppedColumnNumbers)
+                .reusedColumnNumbers(reusedColumnNumbers)
                 .lastIndexBeforeKey(lastIndexBeforeKey)
                 .keyIncluded(keyIncluded)
                 .jobs(jobs.jobs, jobs.completedId())
@@ -189,6 +196,7 @@ public final class TableDef implements SchemaObject {
                 .primaryKey(primaryKey, primaryKeyName)
                 .options(options)
                 .droppedColumnNumbers(droppedColumnNumbers)
+                .reusedColumnNumbers(reusedColumnNumbers)
                 .schemas(schemas)
                 .build();
     }
@@ -525,6 +533,20 @@ public final class TableDef implements SchemaObject {
     @Override
     public List<Integer> droppedColumnNumbers() {
         return droppedColumnNumbers;
+    }
+
+    /** Returns how many columns have taken a {@linkplain #columnNumber number} from a dropped one. */
+    public int reusesOfNumber(int number) {
+        return Collections.frequency(reusedColumnNumbers, number);
+    }
+
+    /**
+     * Returns the ordinal that a column of another version of this table has in this one, or -1. Comparing numbers is
+     * not enough, because a new column can take that of a dropped one.
+     */
+    public int ordinalOfSameColumn(TableDef other, int ordinal) {
+        int number = other.columnNumber(ordinal);
+        return reusesOfNumber(number) == other.reusesOfNumber(number) ? ordinalOfNumber(number) : -1;
     }
 
     RowSchemas schemas() {

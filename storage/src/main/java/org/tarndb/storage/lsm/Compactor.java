@@ -7,12 +7,16 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.store.Compaction;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 
 /**
@@ -37,6 +41,9 @@ final class Compactor {
     private final Function<NamedStore, @Nullable UnaryOperator<byte[]>> trimmers;
 
     private final Set<Compaction> full = new HashSet<>();
+
+    /** The table of each compaction that removes dropped columns. */
+    private final Map<Compaction, Long> trimmedTableIds = new WeakHashMap<>();
 
     Compactor(StoreManager stores, Function<NamedStore, @Nullable UnaryOperator<byte[]>> trimmers) {
         this.trimmers = trimmers;
@@ -90,9 +97,28 @@ final class Compactor {
         }
         StoreSpace space = stores.diskSpaceOf(named);
         UnaryOperator<byte[]> trim = all ? trimmers.apply(named) : null;
-        return trim == null
-                ? Compaction.plan(named.store(), space, started, all)
-                : Compaction.trimming(named.store(), space, trim);
+        if (trim == null) {
+            return Compaction.plan(named.store(), space, started, all);
+        }
+        Compaction compaction = Compaction.trimming(named.store(), space, trim);
+        if (compaction != null) {
+            trimmedTableIds.put(compaction, named.table().id());
+        }
+        return compaction;
+    }
+
+    /**
+     * Returns the stores of some versions in which a compaction may be installed. One that removes dropped columns
+     * applies only to its own table, because an earlier version that shares the runs as a shadow table needs them.
+     */
+    List<SortedStore> targetsOf(Compaction compaction, List<DatabaseVersion> versions) {
+        Long tableId = trimmedTableIds.get(compaction);
+        return tableId == null
+                ? NamedStore.storesOf(versions)
+                : versions.stream()
+                        .flatMap(version -> NamedStore.of(version, version.catalog().table(tableId)).stream())
+                        .map(NamedStore::store)
+                        .toList();
     }
 
     private void planFull(List<NamedStore> live) {

@@ -508,7 +508,7 @@ public final class StoreMaintenance implements AutoCloseable {
                 return false;
             }
             stores.directory().markReferenced(compaction.inputRuns());
-            compaction.install(currentStores());
+            compaction.install(compactor.targetsOf(compaction, currentVersions()));
         } catch (RuntimeException | Error e) {
             compactor.abort();
             throw e;
@@ -565,10 +565,10 @@ public final class StoreMaintenance implements AutoCloseable {
         return installDue;
     }
 
-    private List<SortedStore> currentStores() {
+    private List<DatabaseVersion> currentVersions() {
         List<DatabaseVersion> versions = new ArrayList<>(openVersions.get());
         latestCheckpoint().ifPresent(checkpoint -> versions.add(checkpoint.version()));
-        return NamedStore.storesOf(versions);
+        return versions;
     }
 
     /** Deletes the runs that neither readers nor recovery can need. */
@@ -579,7 +579,7 @@ public final class StoreMaintenance implements AutoCloseable {
                 hasExpiringRuns = false;
                 return runs;
             }
-            runs.addAll(StoreTransitions.reachableRuns(currentStores()));
+            runs.addAll(StoreTransitions.reachableRuns(NamedStore.storesOf(currentVersions())));
             compactor.started().forEach(compaction -> runs.addAll(compaction.inputRuns()));
             int currentCount = runs.size();
             stores.roots().forEach(holder -> runs.addAll(StoreTransitions.reachableRuns(holder.get())));

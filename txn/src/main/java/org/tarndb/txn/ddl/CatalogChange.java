@@ -624,9 +624,11 @@ public sealed interface CatalogChange extends Catalog.Change {
     /**
      * Gives a table the rows of a shadow table, and rebuilds its indexes. The earlier changes of the same commit find
      * the table empty.
+     *
+     * @param writtenRows an upper bound of the number of rows that differ from the table's
      */
     @Stored(45)
-    record AdoptRows(@Stored(1) long tableId, @Stored(2) long shadowId) implements CatalogChange {
+    record AdoptRows(@Stored(1) long tableId, @Stored(2) long shadowId, @Stored(3) long writtenRows) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog;
@@ -785,22 +787,38 @@ public sealed interface CatalogChange extends Catalog.Change {
     record RecordMigration(
             @Stored(1) MigrationEntry entry,
             @Stored(2) long historyId,
-            @Stored(value = 3, nullable = true) @Nullable List<RestorePoint.Table> tables)
+            @Stored(value = 3, nullable = true) @Nullable List<RestorePoint.Table> tables,
+            @Stored(4) RestorePoint.Loss loss)
             implements CatalogChange {
+        /** Creates the change for an entry that has ended without a commit. */
+        public RecordMigration(MigrationEntry aborted) {
+            this(aborted, 0, null, RestorePoint.Loss.NONE);
+        }
+
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog;
         }
     }
 
-    /** Releases the restore points of some migrations, and optionally their text or their entries. */
+    /**
+     * Releases the restore points of some migrations, and optionally their text or their entries.
+     *
+     * @param purgedTableIds the tables that every node must rewrite, or an empty list for all; null unless this is a purge
+     */
     @Stored(106)
     record ForgetMigrations(
-            @Stored(1) List<Long> ids, @Stored(2) Extent extent) implements CatalogChange {
+            @Stored(1) List<Long> ids, @Stored(2) Extent extent,
+            @Stored(value = 3, nullable = true) @Nullable List<Long> purgedTableIds) implements CatalogChange {
         public enum Extent {
             RESTORE_POINT,
             TEXT,
             ENTRY
+        }
+
+        /** Returns whether the files of a table may still have purged values. */
+        public boolean purges(TableDef table) {
+            return purgedTableIds != null && (purgedTableIds.isEmpty() || purgedTableIds.contains(table.id()));
         }
 
         @Override

@@ -385,7 +385,7 @@ final class JobWorker implements Runnable {
             return activation.apply(List.of());
         }
         try (Pin pin = context.transactions().stores.pin()) {
-            return activation.apply(List.of(migration.completeBuild()));
+            return activation.apply(List.of(migration.completeBuild(job.kind() == JobKind.REINDEX)));
         }
     }
 

@@ -287,10 +287,11 @@ public final class Jobs implements AutoCloseable {
             IndexDef index,
             String centroids,
             SortedMap<String, String> options,
+            MigrationEntry.@Nullable Origin origin,
             Cancellation cancellation) {
         return start(
                 new Registration.OfReindex(table, index, centroids, objectIds.getAsLong(), options),
-                null,
+                origin,
                 cancellation);
     }
 

@@ -160,7 +160,7 @@ final class DdlHistory {
             // A step that computes a new column overwrites nothing.
             List<Integer> columns = columnNumbers(old);
             if (own == null
-                    || !columnNumbers(own).containsAll(columns)
+                    || IntStream.range(0, columns.size()).anyMatch(i -> own.ordinalOfSameColumn(old, i) < 0)
                     || deferred.rewritesOf(id).stream()
                             .skip(before.deferred().rewritesOf(id).size())
                             .anyMatch(step ->

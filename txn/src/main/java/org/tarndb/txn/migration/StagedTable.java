@@ -183,6 +183,10 @@ final class StagedTable {
         shadow = created;
     }
 
+    private long writtenRows() {
+        return stages.stream().mapToLong(stage -> stage.writtenRows).sum();
+    }
+
     /** Returns whether the result shares most of its rows or large values with the committed table. */
     private boolean mayClone(Round round) {
         if (first == null
@@ -195,7 +199,7 @@ final class StagedTable {
         }
         TableVersion committed = Objects.requireNonNull(round.version().table(table.id()));
         long rows = committed.rows().size();
-        return stages.stream().mapToLong(stage -> stage.writtenRows).sum() < rows / 2
+        return writtenRows() < rows / 2
                 || committed.largeValues().stores().stream()
                         .anyMatch(values -> values.size() > rows / ROWS_PER_LARGE_VALUE);
     }
@@ -212,7 +216,7 @@ final class StagedTable {
         }
         Changes changes = transaction.changes();
         if (shadow != null) {
-            changes = changes.with(new CatalogChange.AdoptRows(table.id(), shadow.id()))
+            changes = changes.with(new CatalogChange.AdoptRows(table.id(), shadow.id(), writtenRows()))
                     .with(new CatalogChange.DropTable(shadow.id()))
                     .withWriteSet(changes.writeSet().withBase(table.id(), result));
             transaction.setChanges(withEntries(changes, result, index -> true));

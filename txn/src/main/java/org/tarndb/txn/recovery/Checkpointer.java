@@ -104,6 +104,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private final List<Request> awaitingCompaction = new ArrayList<>();
     private long backoffNanos;
     private boolean retryScheduled;
+    private boolean checkpointsAfterCompaction;
     private boolean snapshotsMayBeStale;
     private long timerNanos = Waits.NO_DEADLINE;
     private long timerCsn;
@@ -267,6 +268,19 @@ public final class Checkpointer implements MaintenanceScheduler {
         }
     }
 
+    /** Starts a dump, a full compaction of the selected tables and then a checkpoint, without waiting for them. */
+    public synchronized void requestRewrite(Predicate<TableDef> tables) {
+        if (!closed) {
+            request(
+                    () -> {
+                        dumpAll();
+                        maintenance.requestFullCompaction(tables);
+                        checkpointsAfterCompaction = true;
+                    },
+                    false);
+        }
+    }
+
     @Override
     public void dump() {
         await(request(this::dumpAll, false), Cancellation.never());
@@ -356,7 +370,7 @@ public final class Checkpointer implements MaintenanceScheduler {
         }
     }
 
-    /** Waits for a wake-up, a retry or the timer. An idle database without expiring versions or restore points has no timer. */
+    /** Waits for a wake-up, a retry or the timer. An idle database has no timer unless something expires. */
     private void awaitWork() {
         if (searchDue && postponedNanos == 0) {
             sweepDelayNanos = QUIET_NANOS;
@@ -462,6 +476,10 @@ public final class Checkpointer implements MaintenanceScheduler {
         maintenance.sweep();
         if (!maintenance.isCompactingFully()) {
             completeCompactionRequests(null);
+            if (checkpointsAfterCompaction) {
+                checkpointsAfterCompaction = false;
+                requestCheckpoint();
+            }
         }
     }
 

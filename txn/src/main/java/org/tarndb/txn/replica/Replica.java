@@ -305,6 +305,15 @@ public final class Replica {
                 commits.forEach(commit -> pipeline.applyCommitted(commit.version(), commit.id()));
                 pipeline.setPosition(position);
             });
+            first.forEach(commit -> commit.changes().catalogChanges().forEach(this::followPurge));
+        }
+    }
+
+    /** Erases this node's copies of the values that the leader has purged. */
+    private void followPurge(CatalogChange change) {
+        if (change instanceof CatalogChange.ForgetMigrations forget && forget.purgedTableIds() != null) {
+            pipeline.underLatch(() -> context.history.restartAt(pipeline.confirmed()));
+            checkpointer.requestRewrite(forget::purges);
         }
     }
 

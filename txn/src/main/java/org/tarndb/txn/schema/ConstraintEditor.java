@@ -275,7 +275,7 @@ public final class ConstraintEditor {
         Cursor<byte[]> rows = writeSet.baseIn(tip, table.id()).rows().cursor(KeyRange.all());
         return rows.next()
                 && columns.stream()
-                        .anyMatch(column -> before.ordinalOfNumber(table.columnNumber(column)) < 0
+                        .anyMatch(column -> before.ordinalOfSameColumn(table, column) < 0
                                 && table.layout().isNull(rows.value(), column));
     }
 

@@ -368,19 +368,11 @@ public final class JobPlanner {
 
     private boolean mayHaveNulls(int ordinal) {
         ColumnDef column = target.columns().get(ordinal);
-        int before = ordinalIn(known, target, ordinal);
+        int before = known.ordinalOfSameColumn(target, ordinal);
         return !column.nullable()
                 && (before < 0
                         ? target.missingValue(ordinal) == null
                         : known.columns().get(before).nullable());
-    }
-
-    /** Returns the ordinal that a column has in an earlier definition of its table, or -1 if it was added later. */
-    private static int ordinalIn(TableDef earlier, TableDef table, int ordinal) {
-        return IntStream.range(0, earlier.columns().size())
-                .filter(i -> earlier.columnNumber(i) == table.columnNumber(ordinal))
-                .findFirst()
-                .orElse(-1);
     }
 
     /** Returns the committed ordinals of columns, or null if one is new or gets other values. */
@@ -389,7 +381,7 @@ public final class JobPlanner {
         List<Step> rewrites = statement.transaction().deferred().rewritesOf(table.id());
         List<Integer> found = new ArrayList<>();
         for (int ordinal : ordinals) {
-            found.add(earlier == null ? -1 : ordinalIn(earlier, table, ordinal));
+            found.add(earlier == null ? -1 : earlier.ordinalOfSameColumn(table, ordinal));
             if (rewrites.stream()
                     .anyMatch(step -> step.rewrites(table.columnNumber(ordinal)) && !step.preservesValues())) {
                 return null;
@@ -400,15 +392,15 @@ public final class JobPlanner {
 
     /** Returns whether all rows have a new column's default. */
     private boolean isConstant(int ordinal) {
-        return ordinalIn(committed, target, ordinal) < 0
+        return committed.ordinalOfSameColumn(target, ordinal) < 0
                 && steps.stream().noneMatch(step -> step.rewrites(target.columnNumber(ordinal)));
     }
 
     private boolean isAlwaysNull(int ordinal) {
         return isConstant(ordinal)
                 && Stream.concat(steps.stream().map(Step::before), Stream.of(target))
-                        .allMatch(table -> ordinalIn(table, target, ordinal) < 0
-                                || table.missingValue(ordinalIn(table, target, ordinal)) == null);
+                        .allMatch(table -> table.ordinalOfSameColumn(target, ordinal) < 0
+                                || table.missingValue(table.ordinalOfSameColumn(target, ordinal)) == null);
     }
 
     private boolean needsValidation(ForeignKeyDef key) {

@@ -67,7 +67,11 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
                     < before.droppedColumnNumbers().size()) {
                 requireNoValues();
             }
-            ColumnDef column = after.columns().get(after.columns().size() - 1);
+            int ordinal = after.columns().size() - 1;
+            while (before.ordinalOfNumber(after.columnNumber(ordinal)) >= 0) {
+                ordinal--;
+            }
+            ColumnDef column = after.columns().get(ordinal);
             constrained = column.scalarDomain() != null
                     && Objects.requireNonNull(column.domain()).hasConstraints();
             converted |= after instanceof TableDef && (column.effectiveDefault() != null || constrained);

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -87,16 +89,16 @@ public final class MigrationHistory {
     private List<CatalogChange> startOf(MigrationEntry entry) {
         try (Pin pin = context.stores.pin()) {
             List<Long> excess = MigrationLog.excess(context.pipeline.tip());
-            CatalogChange start = change(entry, null);
+            CatalogChange start = change(entry, null, RestorePoint.Loss.NONE);
             return excess.isEmpty()
                     ? List.of(start)
-                    : List.of(start, new ForgetMigrations(excess, ForgetMigrations.Extent.ENTRY));
+                    : List.of(start, new ForgetMigrations(excess, ForgetMigrations.Extent.ENTRY, null));
         }
     }
 
-    CatalogChange change(MigrationEntry entry, @Nullable List<RestorePoint.Table> tables) {
+    CatalogChange change(MigrationEntry entry, @Nullable List<RestorePoint.Table> tables, RestorePoint.Loss loss) {
         boolean exists = context.pipeline.confirmed().catalog().historyId() != 0;
-        return new CatalogChange.RecordMigration(entry, exists ? 0 : context.nextObjectId(), tables);
+        return new CatalogChange.RecordMigration(entry, exists ? 0 : context.nextObjectId(), tables, loss);
     }
 
     /** Returns the unfinished migration of a job, or null if it has none. */
@@ -144,7 +146,7 @@ public final class MigrationHistory {
                 if (entry.isRunning() && !hasJob(tip.catalog(), entry.jobId())) {
                     String message = "migration was interrupted by a shutdown, a crash or a change of the leader";
                     changes.add(new CatalogChange.RecordMigration(
-                            entry.aborted(ErrorCode.ADMIN_SHUTDOWN.sqlState(), message, nowMicros()), 0, null));
+                            entry.aborted(ErrorCode.ADMIN_SHUTDOWN.sqlState(), message, nowMicros())));
                 }
             }
             if (!changes.isEmpty()) {
@@ -158,6 +160,7 @@ public final class MigrationHistory {
     private static boolean hasJob(Catalog catalog, long id) {
         return id != 0
                 && (catalog.containerOf(id) != null
+                        || catalog.tables().stream().anyMatch(table -> table.index(id) != null) // A REINDEX
                         || catalog.tablesWithJobs().stream()
                                 .map(TableDef::jobs)
                                 .anyMatch(jobs -> jobs.find(id) != null
@@ -210,7 +213,12 @@ public final class MigrationHistory {
             DatabaseVersion confirmed = context.pipeline.confirmed();
             ReadView view = RestorePoints.viewAt(csn, restorePoints(confirmed.catalog()), confirmed);
             if (view == null) {
-                throw e;
+                boolean hadPoint = entries().stream()
+                        .anyMatch(entry -> entry.csn() != 0 && !entry.isEmpty() && (csn == entry.csn() || csn == entry.csnBefore()));
+                throw hadPoint
+                        ? new TarnException(ErrorCode.VERSION_NOT_AVAILABLE, "migration at CSN " + csn + " has no restore point")
+                                .withDetail("It has expired, was purged or exceeded a limit, or restore points were off.")
+                        : e;
             }
             return view;
         }
@@ -220,10 +228,12 @@ public final class MigrationHistory {
      * Releases the restore point of a migration, or all of them for null, and waits for the commit.
      *
      * @param erasesText whether to also remove the statements and error messages of those that have ended
-     * @return the restore points that existed
+     * @param rewrite rewrites the files of the selected tables on this node
+     * @return the number of restore points that existed
      */
-    public List<RestorePoint> release(@Nullable Long migrationId, boolean erasesText) {
+    public int purge(@Nullable Long migrationId, boolean erasesText, Consumer<Predicate<TableDef>> rewrite) {
         PendingCommit commit;
+        ForgetMigrations change;
         List<RestorePoint> points;
         try (Pin pin = context.stores.pin()) {
             DatabaseVersion tip = context.pipeline.tip();
@@ -238,12 +248,18 @@ public final class MigrationHistory {
             points = tip.catalog().restorePoints().stream()
                     .filter(point -> ids.contains(point.migrationId()))
                     .toList();
-            ForgetMigrations change = new ForgetMigrations(
-                    ids, erasesText ? ForgetMigrations.Extent.TEXT : ForgetMigrations.Extent.RESTORE_POINT);
+            List<Long> tableIds = new ArrayList<>();
+            if (migrationId != null && !points.isEmpty()) { // Without a restore point, the affected tables are unknown.
+                tableIds.add(tip.catalog().historyId());
+                tableIds.addAll(points.get(0).tableIds());
+            }
+            change = new ForgetMigrations(
+                    ids, erasesText ? ForgetMigrations.Extent.TEXT : ForgetMigrations.Extent.RESTORE_POINT, tableIds);
             commit = context.pipeline.prepare(Changes.ofCatalog(change), Durability.SYNC, null);
         }
         commit.awaitConfirmed(context.env.waits());
         context.pipeline.underLatch(() -> context.history.restartAt(context.pipeline.confirmed()));
-        return points;
+        rewrite.accept(change::purges);
+        return points.size();
     }
 }

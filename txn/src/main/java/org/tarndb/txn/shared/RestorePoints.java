@@ -2,6 +2,8 @@ package org.tarndb.txn.shared;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.catalog.RestorePoint.Loss;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -27,17 +30,29 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.TableWrites;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
 
 /** The rules for what restore points keep, for how long, and how they are read. All methods require a pin. */
 public final class RestorePoints {
+    /** The number of restore points that one user can have for each kind of {@link Loss}, except the next. */
     private static final int MAX_POINTS = 100;
+
+    /** The number for {@link Loss#FEW_ROWS}. It is small because a loop of batches makes each dump write all of them. */
+    private static final int MAX_BATCH_POINTS = 10;
+
+    /** A batch overwrites less than one in this many rows. */
+    private static final int ROWS_PER_BATCH_ROW = 10;
+
     private static final long DEFAULT_RETENTION_MICROS = TimeUnit.DAYS.toMicros(1);
     private static final long DEFAULT_LIMIT_BYTES = 10L << 30;
 
     /** The estimated heap size of a definition with its entries in the catalog. */
     private static final long OBJECT_BYTES = 2 << 10;
+
+    /** The restore points that count toward the same limit on their number. */
+    private record Quota(long userId, Loss loss) {}
 
     private RestorePoints() {}
 
@@ -111,9 +126,47 @@ public final class RestorePoints {
         return tables;
     }
 
+    /** Classifies a commit, given the version before it, the catalog after it, and the result of {@link #tablesOf}. */
+    static Loss lossOf(Changes changes, DatabaseVersion before, Catalog after, List<RestorePoint.Table> tables) {
+        Map<Long, Long> adoptedRows = new HashMap<>();
+        boolean hasDdl = false;
+        for (CatalogChange change : changes.catalogChanges()) {
+            if (change instanceof CatalogChange.AdoptRows adopt) {
+                adoptedRows.merge(adopt.tableId(), adopt.writtenRows(), Long::sum);
+            } else if (change instanceof CatalogChange.AlterTable alter && alter.isRewrite()) {
+                adoptedRows.merge(alter.tableId(), rowCount(before, alter.tableId()), Long::sum);
+                hasDdl = true;
+            } else if (change instanceof CatalogChange.DropTable) {
+                hasDdl |= before.catalog().object(change.tableId()) != null; // A stage drops its shadow table.
+            } else {
+                hasDdl |= !(change instanceof CatalogChange.CompleteStatementJob);
+            }
+        }
+        long rows = 0;
+        long lostRows = 0;
+        for (RestorePoint.Table kept : tables) {
+            long count = rowCount(before, kept.id());
+            TableWrites writes = changes.writeSet().writesOf(kept.id());
+            boolean keepsValues = before.catalog().object(kept.id()) instanceof TableDef old
+                    && after.object(kept.id()) instanceof TableDef table
+                    && keepsColumns(old, table)
+                    && !writes.isTruncated();
+            rows += count;
+            lostRows += keepsValues
+                    ? Math.min(count, adoptedRows.getOrDefault(kept.id(), 0L) + writes.maxReplacedRows())
+                    : count;
+        }
+        return lostRows == 0 ? Loss.NONE : !hasDdl && lostRows * ROWS_PER_BATCH_ROW < rows ? Loss.FEW_ROWS : Loss.DATA;
+    }
+
+    private static long rowCount(DatabaseVersion version, long tableId) {
+        TableVersion table = version.table(tableId);
+        return table == null ? 0 : table.rows().size();
+    }
+
     private static boolean keepsColumns(TableDef old, TableDef table) {
         for (int i = 0; i < old.columns().size(); i++) {
-            int ordinal = table.ordinalOfNumber(old.columnNumber(i));
+            int ordinal = table.ordinalOfSameColumn(old, i);
             if (ordinal < 0
                     || !table.columns()
                             .get(ordinal)
@@ -163,34 +216,59 @@ public final class RestorePoints {
 
     /** Returns the space that each restore point adds on this node to the tables and the newer points, by migration ID. */
     public static Map<Long, Long> sizes(DatabaseVersion version) {
-        return fitting(version, version.catalog().restorePoints(), Long.MAX_VALUE, Long.MAX_VALUE);
+        Map<Long, Long> sizes = new HashMap<>();
+        List<RestorePoint> points = new ArrayList<>(version.catalog().restorePoints());
+        Collections.reverse(points);
+        measure(version, points).forEach(size -> sizes.put(size.point.migrationId(), size.bytes));
+        return sizes;
     }
 
-    /** Returns the IDs of the migrations whose restore points have expired at a time, or exceed a limit. */
+    /**
+     * Returns the IDs of the migrations whose restore points have expired at a time, or exceed a limit. Their release
+     * can add the space that they shared to older ones, so the caller must then measure again.
+     */
     static List<Long> excess(DatabaseVersion version, long micros, StoreManager stores) {
         Catalog catalog = version.catalog();
+        List<RestorePoint> points = new ArrayList<>(validAt(micros, catalog));
+        Collections.reverse(points);
+        Map<Quota, Integer> counts = new HashMap<>();
+        List<RestorePoint> counted = new ArrayList<>();
+        for (RestorePoint point : points) {
+            if (counts.merge(new Quota(point.userId(), point.loss()), 1, Integer::sum)
+                    <= (point.loss() == Loss.FEW_ROWS ? MAX_BATCH_POINTS : MAX_POINTS)) {
+                counted.add(point);
+            }
+        }
         String text = catalog.property(DatabaseProperty.MAX_RESTORE_POINT_SIZE);
         long heapBytes = Runtime.getRuntime().maxMemory() / 8;
         // On a full disk, dropping a table must free its space.
         long availableBytes = stores.hasDirectory() ? stores.directory().freeBytes() : heapBytes;
-        long limitBytes = Math.min(text == null ? DEFAULT_LIMIT_BYTES : Long.parseLong(text), availableBytes);
-        Map<Long, Long> kept = fitting(version, validAt(micros, catalog), limitBytes, heapBytes);
+        long freeBytes = Math.min(text == null ? DEFAULT_LIMIT_BYTES : Long.parseLong(text), availableBytes);
+        List<Size> sizes = measure(version, counted);
+        sizes.sort(Comparator.comparing(size -> size.point.loss()));
+        Set<Long> kept = new HashSet<>();
+        for (Size size : sizes) { // One that is too large displaces no other.
+            if (size.bytes <= freeBytes && size.definitionBytes <= heapBytes) {
+                freeBytes -= size.bytes;
+                heapBytes -= size.definitionBytes;
+                kept.add(size.point.migrationId());
+            }
+        }
         return catalog.restorePoints().stream()
                 .map(RestorePoint::migrationId)
-                .filter(id -> !kept.containsKey(id))
+                .filter(id -> !kept.contains(id))
                 .toList();
     }
 
-    /** Returns the sizes of the restore points that fit, newest first. One that is too large displaces no older one. */
-    private static Map<Long, Long> fitting(
-            DatabaseVersion version, List<RestorePoint> points, long limitBytes, long definitionLimitBytes) {
-        Map<Long, Long> sizes = new HashMap<>();
+    /** The space of a restore point, and the part of it that its definitions take on the heap. */
+    private record Size(RestorePoint point, long bytes, long definitionBytes) {}
+
+    /** Measures what each restore point adds to the version and to those that precede it in the list. */
+    private static List<Size> measure(DatabaseVersion version, List<RestorePoint> newestFirst) {
+        List<Size> sizes = new ArrayList<>();
         Map<Long, Long> successorIds = new HashMap<>();
         Catalog newer = version.catalog();
-        long total = 0;
-        long definitionTotal = 0;
-        for (int i = points.size() - 1; i >= 0 && sizes.size() < MAX_POINTS; i--) {
-            RestorePoint point = points.get(i);
+        for (RestorePoint point : newestFirst) {
             long definitions = OBJECT_BYTES
                     * (point.after().idsNotSharedWith(newer).size()
                             + point.before().idsNotSharedWith(point.after()).size());
@@ -200,14 +278,10 @@ public final class RestorePoints {
                 bytes += RetainedTables.bytesNotIn(
                         after, version.table(successorIds.getOrDefault(table.id(), table.id())));
                 bytes += RetainedTables.bytesNotIn(version.table(table.beforeId()), after);
+                successorIds.put(table.id(), table.beforeId());
             }
-            if (total + bytes <= limitBytes && definitionTotal + definitions <= definitionLimitBytes) {
-                total += bytes;
-                definitionTotal += definitions;
-                newer = point.before();
-                sizes.put(point.migrationId(), bytes);
-                point.tables().forEach(table -> successorIds.put(table.id(), table.beforeId()));
-            }
+            newer = point.before();
+            sizes.add(new Size(point, bytes, definitions));
         }
         return sizes;
     }

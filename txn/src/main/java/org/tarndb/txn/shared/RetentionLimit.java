@@ -22,7 +22,8 @@ import org.tarndb.txn.ddl.CatalogChange.ForgetMigrations;
 
 /**
  * The limits on the tables that slots and restore points retain. Their size depends on a node's dumps and compactions, so
- * only the leader measures it, and invalidates a slot or releases a restore point with a commit. Thread-safe; a race only repeats a measurement.
+ * only the leader measures it, and invalidates a slot or releases a restore point with a commit. Thread-safe; a race
+ * only repeats a measurement.
  */
 final class RetentionLimit {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -98,7 +99,7 @@ final class RetentionLimit {
                     : RestorePoints.excess(tip, DateTimes.toMicros(clock.now()), stores);
             if (!excess.isEmpty()) {
                 pipeline.prepare(
-                        Changes.ofCatalog(new ForgetMigrations(excess, ForgetMigrations.Extent.RESTORE_POINT)),
+                        Changes.ofCatalog(new ForgetMigrations(excess, ForgetMigrations.Extent.RESTORE_POINT, null)),
                         Durability.DEFAULT,
                         null);
                 released.set(true);

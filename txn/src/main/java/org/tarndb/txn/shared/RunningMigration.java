@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.capture.MigrationLog;
 import org.tarndb.txn.commit.Changes;
@@ -64,10 +65,13 @@ public final class RunningMigration {
         if (holder != null) {
             measureWaits(holder);
         }
-        Catalog before = context.pipeline.tip().catalog();
+        DatabaseVersion tip = context.pipeline.tip();
+Catalog before = tip.catalog();
         Catalog after = changes.applyTo(before);
         List<RestorePoint.Table> tables = RestorePoints.tablesOf(changes, before, after, context::nextObjectId);
-        boolean isEmpty = changes.catalogChanges().isEmpty() && tables.isEmpty();
+        // The refresh of a materialized view loses nothing that its query could not compute.
+        boolean isEmpty = changes.catalogChanges().isEmpty()
+                && tables.stream().allMatch(table -> before.requireTable(table.id()).query() != null);
         Map<Long, SequencePosition> positions = new TreeMap<>();
         for (long id : before.idsNotSharedWith(after)) {
             if (before.object(id) instanceof SequenceDef sequence && context.sequences.exists(sequence)) {
@@ -76,13 +80,18 @@ public final class RunningMigration {
         }
         return changes.with(context.migrations.change(
                 entry.committing(isEmpty, positions),
-                isEmpty || RestorePoints.retentionMicros(after) == 0 ? null : tables));
+                isEmpty || RestorePoints.retentionMicros(after) == 0 ? null : tables,
+RestorePoints.lossOf(changes, tip, after, tables)));
     }
 
-    /** Returns the outcome and the restore point for the commit that activates an index or a foreign key. */
-    public CatalogChange completeBuild() {
-        boolean keeps = RestorePoints.retentionMicros(context.pipeline.tip().catalog()) != 0;
-        return context.migrations.change(entry.committing(false, Map.of()), keeps ? List.of() : null);
+    /**
+     * Returns the outcome and the restore point for the commit that activates an index or a foreign key.
+     *
+     * @param isRebuild whether it replaces an index, and so changes no definition
+     */
+    public CatalogChange completeBuild(boolean isRebuild) {
+        boolean keeps = !isRebuild && RestorePoints.retentionMicros(context.pipeline.tip().catalog()) != 0;
+        return context.migrations.change(entry.committing(isRebuild, Map.of()), keeps ? List.of() : null, RestorePoint.Loss.NONE);
     }
 
     /** Reports that the commit is confirmed. */
@@ -107,7 +116,7 @@ public final class RunningMigration {
                     if (isKnown && version == context.pipeline.tip()) { // No commit of the migration is prepared.
                         entry = ended;
                     }
-                    return List.of(new CatalogChange.RecordMigration(ended, 0, null));
+                    return List.of(new CatalogChange.RecordMigration(ended));
                 }
             } catch (TarnException e) {
                 return List.of(); // An unreadable history must not fail the transactions that repeat this.

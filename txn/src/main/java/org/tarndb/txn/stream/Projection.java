@@ -135,7 +135,7 @@ final class Projection {
                 && IntStream.range(0, table.primaryKey().size()).allMatch(i -> {
                     int ordinal = table.primaryKey().get(i);
                     int oldOrdinal = old.primaryKey().get(i);
-                    return table.columnNumber(ordinal) == old.columnNumber(oldOrdinal)
+                    return old.ordinalOfSameColumn(table, ordinal) == oldOrdinal
                             && route.isSameType(
                                     old.columns().get(oldOrdinal).type(),
                                     table.columns().get(ordinal).type());
@@ -153,11 +153,9 @@ final class Projection {
 
     /** Returns, for each column, the index of the same column in an earlier projection, or -1. */
     int[] sourcesIn(Projection earlier) {
-        List<Integer> earlierNumbers = Arrays.stream(earlier.ordinals)
-                .mapToObj(earlier.source.table()::columnNumber)
-                .toList();
+        List<Integer> earlierOrdinals = Arrays.stream(earlier.ordinals).boxed().toList();
         return Arrays.stream(ordinals)
-                .map(ordinal -> earlierNumbers.indexOf(source.table().columnNumber(ordinal)))
+                .map(ordinal -> earlierOrdinals.indexOf(earlier.source.table().ordinalOfSameColumn(source.table(), ordinal)))
                 .toArray();
     }
 

@@ -252,7 +252,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         RowScope.Relation named = RowScope.of(node, current).relations().get(0);
         List<Identifier> labels = new ArrayList<>();
         for (ColumnDef column : table.columns()) {
-            int ordinal = current.ordinalOfNumber(table.columnNumber(labels.size()));
+            int ordinal = current.ordinalOfSameColumn(table, labels.size());
             boolean kept = ordinal >= 0 && current.columns().get(ordinal).type().equals(column.type());
             labels.add(Identifiers.of(kept ? named.columns().get(ordinal).label() : "\0" + labels.size()));
         }

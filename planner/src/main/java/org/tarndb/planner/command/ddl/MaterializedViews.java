@@ -193,6 +193,9 @@ public final class MaterializedViews {
         TableDef view = ddl.schema().lockToRefresh(resolve(ddl.names(), node), mode);
         if (job != null) {
             requireConcurrent(view, node);
+            if (node.online() != null) {
+                session.recordMigration();
+            }
             job.register(view, session.cancellation());
         }
         if (!node.withData() || !view.isPopulated()) {

@@ -181,6 +181,9 @@ public interface SessionControl {
     /** Registers the action that each commit performs on a temporary table. */
     void setOnCommit(long tableId, OnCommit action);
 
+    /** Adds the statement's transaction to the history of migrations, unless it is there. */
+    void recordMigration();
+
     /** Describes the statement for the history of migrations, or returns null if its table is temporary. */
     MigrationEntry.@Nullable Origin origin(TableDef table);
 }
