@@ -259,7 +259,7 @@ class UndoScriptTest {
                 COMMENT ON COLUMN u.s IS 'old';
                 CREATE VIEW joined AS SELECT j.k FROM (u JOIN t USING (id)) j;
                 ANALYZE u""");
-        String csn = query("SELECT confirmed_csn FROM information_schema.tarn_database").get(0);
+        run(session, "CREATE TABLE moment AS SELECT clock_timestamp() AS earlier, false AS is_past");
         run(session, "SET online_ddl = prefer");
         assertFails("23502", "null", () -> run(session, "ALTER TABLE u DROP s, ADD n text NOT NULL POSITION 2"));
         assertFails("0A000", "has added", () -> run(session, "BEGIN; ALTER TABLE u ADD x int; ALTER TABLE u DROP x; ALTER TABLE u ADD y int POSITION 4"));
@@ -269,10 +269,10 @@ class UndoScriptTest {
         assertEquals(List.of("0"), query("SELECT count(*) FROM pg_stats p WHERE p::text LIKE '%old%'"));
         assertEquals(List.of("1200"), query("SELECT count(k) FROM joined"));
         run(session, """
-                CREATE TABLE moment AS SELECT confirmed_csn AS csn FROM information_schema.tarn_database;
-                CREATE VIEW w AS SELECT n FROM u AS OF CSN (SELECT csn FROM moment)""");
+                CREATE VIEW w AS SELECT n FROM u
+                    FOR SYSTEM_TIME AS OF (SELECT CASE WHEN is_past THEN earlier ELSE now() END FROM moment)""");
         assertEquals(List.of("0"), query("SELECT count(n) FROM w"));
-        run(session, "UPDATE moment SET csn = " + csn);
+        run(session, "UPDATE moment SET is_past = true");
         assertFails("42703", "\"n\"", () -> query("SELECT count(n) FROM w"));
     }
 

@@ -38,6 +38,7 @@ class RestorePointFailoverTest {
                         "5050", node, "SELECT sum(v) FROM t AS OF CSN (SELECT min(csn_before)" + VIEW + ")");
             }
 
+            cluster.closeSecondConnection(leader); // Its transaction would keep the old files.
             cluster.write("CREATE TABLE u AS SELECT i AS id, 'Purged!'::text AS s FROM generate_series(1, 1000) i");
             for (String node : new String[] {"a", "b", "c"}) {
                 cluster.assertReads("1000", node, "SELECT count(*) FROM u");

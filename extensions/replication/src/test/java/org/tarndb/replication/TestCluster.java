@@ -104,7 +104,7 @@ final class TestCluster {
         run(connection, sql);
     }
 
-    private void closeSecondConnection(String node) throws SQLException {
+    void closeSecondConnection(String node) throws SQLException {
         Connection connection = secondConnections.remove(node);
         if (connection != null) {
             connection.close();
