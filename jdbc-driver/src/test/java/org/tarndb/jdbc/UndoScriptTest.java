@@ -262,7 +262,12 @@ class UndoScriptTest {
         run(session, "CREATE TABLE moment AS SELECT clock_timestamp() AS earlier, false AS is_past");
         run(session, "SET online_ddl = prefer");
         assertFails("23502", "null", () -> run(session, "ALTER TABLE u DROP s, ADD n text NOT NULL POSITION 2"));
-        assertFails("0A000", "has added", () -> run(session, "BEGIN; ALTER TABLE u ADD x int; ALTER TABLE u DROP x; ALTER TABLE u ADD y int POSITION 4"));
+        assertFails(
+                "0A000",
+                "has added",
+                () -> run(
+                        session,
+                        "BEGIN; ALTER TABLE u ADD x int; ALTER TABLE u DROP x; ALTER TABLE u ADD y int POSITION 4"));
         run(session, "ROLLBACK; ALTER TABLE u DROP s, ADD n text POSITION 2");
         assertEquals(List.of("0"), query("SELECT count(n) FROM u"));
         assertEquals(List.of("0"), query("SELECT count(col_description('u'::regclass, 2))"));

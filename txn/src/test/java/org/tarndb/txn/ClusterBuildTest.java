@@ -345,7 +345,8 @@ class ClusterBuildTest {
         TestDatabase db = node(0).db;
         node(0).client(() -> db.database
                 .jobs()
-                .startReindex(db.table(), db.table().indexes().get(0), "", new TreeMap<>(), null, Cancellation.never()));
+                .startReindex(
+                        db.table(), db.table().indexes().get(0), "", new TreeMap<>(), null, Cancellation.never()));
         cluster.replicate();
         Actor lagging = node(2).db.scheduler.background("tarn-job");
         cluster.settle();

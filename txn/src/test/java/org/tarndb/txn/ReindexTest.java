@@ -117,7 +117,8 @@ class ReindexTest {
                                 index(db.database.pipeline().tip()),
                                 "",
                                 new TreeMap<>(),
-                                null, Cancellation.never()));
+                                null,
+                                Cancellation.never()));
         return build[0];
     }
 
@@ -295,7 +296,8 @@ class ReindexTest {
                                 index(db.database.pipeline().tip()),
                                 "",
                                 new TreeMap<>(),
-                                null, Cancellation.never()));
+                                null,
+                                Cancellation.never()));
         assertEquals(ErrorCode.OBJECT_IN_USE, e.code());
         finish(build, JobPhase.DONE);
         db.close();

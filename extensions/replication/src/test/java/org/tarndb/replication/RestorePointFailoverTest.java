@@ -55,7 +55,8 @@ class RestorePointFailoverTest {
 
     private static boolean hasRunWith(String text, Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".run")).toList()) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".run")).toList()) {
                 if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
                     return true;
                 }

@@ -131,7 +131,8 @@ public record RequiredPrivileges(
                 if (!required.isHeldBy(holder)) {
                     throw required.earlier != null && holder.catalog().object(required.object.id()) == null
                             ? Authorizer.denied(required.object)
-                                    .withHint("An administrator can read a dropped table. Its owner can, unless it had row-level security.")
+                                    .withHint(
+                                            "An administrator can read a dropped table. Its owner can, unless it had row-level security.")
                             : Authorizer.denied(required.object);
                 }
                 if (!required.wasHeldBy(holder)) {

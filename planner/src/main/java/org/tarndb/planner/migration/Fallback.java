@@ -209,8 +209,7 @@ final class Fallback {
         TableDef own = open.catalog().table(table.id());
         return own == null
                 || !own.name().equals(table.name())
-                || IntStream.range(0, table.columns().size())
-                        .anyMatch(i -> own.ordinalOfSameColumn(table, i) < 0)
+                || IntStream.range(0, table.columns().size()).anyMatch(i -> own.ordinalOfSameColumn(table, i) < 0)
                 || (hasTruncated && open.state().changes().writeSet().isTruncated(table.id()));
     }
 

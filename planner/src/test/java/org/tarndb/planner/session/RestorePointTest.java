@@ -251,7 +251,9 @@ class RestorePointTest {
         run("DO $$ BEGIN FOR i IN 1..105 LOOP TRUNCATE u; INSERT INTO u VALUES (i); COMMIT; END LOOP; END $$");
         run("RESET SESSION AUTHORIZATION");
         check("[[40]]", "SELECT count(s)" + asOf("t", "before", 3));
-        check("[[other, 102], [tarn, 101]]", "SELECT user_name, count(restore_point_until)" + VIEW + " GROUP BY 1 ORDER BY 1");
+        check(
+                "[[other, 102], [tarn, 101]]",
+                "SELECT user_name, count(restore_point_until)" + VIEW + " GROUP BY 1 ORDER BY 1");
     }
 
     @Test
@@ -285,17 +287,20 @@ class RestorePointTest {
     }
 
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '"', value = {
-        "CALL add_user('hunter2'), committed null",
-        "CALL add_user('hunter2'' x'), failed 42601",
-        "DO $$ BEGIN CALL add_user('hunter2'); RAISE 'hunter2'; END $$, failed P0001",
-    })
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {
+                "CALL add_user('hunter2'), committed null",
+                "CALL add_user('hunter2'' x'), failed 42601",
+                "DO $$ BEGIN CALL add_user('hunter2'); RAISE 'hunter2'; END $$, failed P0001",
+            })
     void hidesArgumentsOfRoutineThatSetsPassword(String sql, String outcome) {
         open(DIRECTORY);
         run("CREATE PROCEDURE add_user(p text) LANGUAGE plpgsql AS"
                 + " $$ BEGIN CREATE TABLE home (); EXECUTE $q$CREATE USER a PASSWORD '$q$ || p || chr(39); END $$");
         run("SET online_ddl = prefer", "BEGIN", "SET my.word = 'hunter2'");
-        perform(() -> List.of(sql, outcome.startsWith("failed") ? "ROLLBACK" : "COMMIT").forEach(client::outcome));
+        perform(() -> List.of(sql, outcome.startsWith("failed") ? "ROLLBACK" : "COMMIT")
+                .forEach(client::outcome));
         check("[[" + outcome.replace(" ", ", ") + "]]", "SELECT outcome, error_code" + VIEW);
         check("[[1, 0]]", "SELECT count(*), count(*) FILTER (WHERE m::text LIKE '%hunter%')" + VIEW + " m");
         assertFalse(isOnDisk("hunter2"));

@@ -84,8 +84,7 @@ public sealed interface PartitionHierarchy permits Catalog {
     default List<ObjectAddress> withCopies(ObjectAddress part) {
         List<ObjectAddress> found = new ArrayList<>(List.of(part));
         TableDef table = table(part.id());
-        for (TableDef partition :
-                table == null ? List.<TableDef>of() : partitionsOf(table)) {
+        for (TableDef partition : table == null ? List.<TableDef>of() : partitionsOf(table)) {
             long id = partition.inheritedPart(part.part());
             if (id != PartitionBound.NO_PART) {
                 found.addAll(withCopies(ObjectAddress.of(part.kind(), partition.id(), id)));

@@ -12,7 +12,15 @@ import org.tarndb.storage.format.Stored;
  * @param csn the CSN of the commit. The earlier state is that of the preceding number.
  * @param micros the time of the commit
  */
-public record RestorePoint(long migrationId, long userId, Loss loss, long csn, long micros, Catalog before, Catalog after, List<Table> tables) {
+public record RestorePoint(
+        long migrationId,
+        long userId,
+        Loss loss,
+        long csn,
+        long micros,
+        Catalog before,
+        Catalog after,
+        List<Table> tables) {
     /** The option that marks the shadow tables of restore points. */
     public static final String OPTION = "restore_point";
 
@@ -42,8 +50,8 @@ public record RestorePoint(long migrationId, long userId, Loss loss, long csn, l
             @Stored(4) CatalogDifference before,
             @Stored(5) CatalogDifference after,
             @Stored(6) List<Table> tables,
-@Stored(7) long userId,
-@Stored(8) Loss loss) {}
+            @Stored(7) long userId,
+            @Stored(8) Loss loss) {}
 
     public RestorePoint {
         tables = List.copyOf(tables);
@@ -72,7 +80,9 @@ public record RestorePoint(long migrationId, long userId, Loss loss, long csn, l
                     point.micros,
                     CatalogDifference.between(point.before, point.after),
                     CatalogDifference.between(point.after, newer),
-                    point.tables, point.userId, point.loss));
+                    point.tables,
+                    point.userId,
+                    point.loss));
             newer = point.before;
         }
         return stored;
@@ -84,7 +94,17 @@ public record RestorePoint(long migrationId, long userId, Loss loss, long csn, l
         for (StoredPoint point : stored) {
             Catalog after = point.after.applyTo(newer);
             newer = point.before.applyTo(after);
-            points.add(0, new RestorePoint(point.migrationId, point.userId, point.loss, point.csn, point.micros, newer, after, point.tables));
+            points.add(
+                    0,
+                    new RestorePoint(
+                            point.migrationId,
+                            point.userId,
+                            point.loss,
+                            point.csn,
+                            point.micros,
+                            newer,
+                            after,
+                            point.tables));
         }
         return points;
     }

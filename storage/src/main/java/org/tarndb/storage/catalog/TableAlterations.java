@@ -43,8 +43,11 @@ public final class TableAlterations {
         TableBuilder builder = number == 0
                 ? table.toBuilder()
                 : renumbered(table, other -> other < ordinal ? other : other + 1)
-                        .droppedColumnNumbers(dropped.stream().filter(other -> other != number).toList())
-                        .reusedColumnNumbers(Stream.concat(table.reusedColumnNumbers.stream(), Stream.of(number)).toList());
+                        .droppedColumnNumbers(dropped.stream()
+                                .filter(other -> other != number)
+                                .toList())
+                        .reusedColumnNumbers(Stream.concat(table.reusedColumnNumbers.stream(), Stream.of(number))
+                                .toList());
         return builder.columns(columns)
                 .schemas(table.schemas().withColumn(ordinal, column.type(), missingValue))
                 .build();

@@ -6,16 +6,16 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.store.Compaction;
-import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 
@@ -116,7 +116,8 @@ final class Compactor {
         return tableId == null
                 ? NamedStore.storesOf(versions)
                 : versions.stream()
-                        .flatMap(version -> NamedStore.of(version, version.catalog().table(tableId)).stream())
+                        .flatMap(version ->
+                                NamedStore.of(version, version.catalog().table(tableId)).stream())
                         .map(NamedStore::store)
                         .toList();
     }

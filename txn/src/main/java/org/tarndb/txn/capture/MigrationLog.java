@@ -146,7 +146,8 @@ public final class MigrationLog {
         Catalog later = withoutJobs(after.catalog());
         Catalog earlier = withoutBuilds(withoutJobs(before.catalog()), later);
         List<RestorePoint> points = new ArrayList<>(version.catalog().restorePoints());
-        points.add(new RestorePoint(entry.id(), entry.origin().userId(), change.loss(), csn, micros, earlier, later, tables));
+        points.add(new RestorePoint(
+                entry.id(), entry.origin().userId(), change.loss(), csn, micros, earlier, later, tables));
         return withPoints(version, points);
     }
 

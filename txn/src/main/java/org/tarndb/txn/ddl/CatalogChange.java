@@ -628,7 +628,10 @@ public sealed interface CatalogChange extends Catalog.Change {
      * @param writtenRows an upper bound of the number of rows that differ from the table's
      */
     @Stored(45)
-    record AdoptRows(@Stored(1) long tableId, @Stored(2) long shadowId, @Stored(3) long writtenRows) implements CatalogChange {
+    record AdoptRows(
+            @Stored(1) long tableId,
+            @Stored(2) long shadowId,
+            @Stored(3) long writtenRows) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog;
@@ -808,8 +811,10 @@ public sealed interface CatalogChange extends Catalog.Change {
      */
     @Stored(106)
     record ForgetMigrations(
-            @Stored(1) List<Long> ids, @Stored(2) Extent extent,
-            @Stored(value = 3, nullable = true) @Nullable List<Long> purgedTableIds) implements CatalogChange {
+            @Stored(1) List<Long> ids,
+            @Stored(2) Extent extent,
+            @Stored(value = 3, nullable = true) @Nullable List<Long> purgedTableIds)
+            implements CatalogChange {
         public enum Extent {
             RESTORE_POINT,
             TEXT,

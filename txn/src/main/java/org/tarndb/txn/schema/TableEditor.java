@@ -92,10 +92,13 @@ final class TableEditor {
 
     private void addColumn(TableDef table, TableAlteration.AddColumn add) {
         ColumnDef column = add.column();
-        TableDef committed = add.number() == 0 ? null : statement.tip().catalog().table(table.id());
+        TableDef committed =
+                add.number() == 0 ? null : statement.tip().catalog().table(table.id());
         // The deferred work of a transaction refers to its new columns by number.
         if (committed != null
-                && (add.number() > committed.columns().size() + committed.droppedColumnNumbers().size()
+                && (add.number()
+                                > committed.columns().size()
+                                        + committed.droppedColumnNumbers().size()
                         || table.reusesOfNumber(add.number()) != committed.reusesOfNumber(add.number()))) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED,

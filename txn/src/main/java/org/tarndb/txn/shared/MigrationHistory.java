@@ -214,10 +214,15 @@ public final class MigrationHistory {
             ReadView view = RestorePoints.viewAt(csn, restorePoints(confirmed.catalog()), confirmed);
             if (view == null) {
                 boolean hadPoint = entries().stream()
-                        .anyMatch(entry -> entry.csn() != 0 && !entry.isEmpty() && (csn == entry.csn() || csn == entry.csnBefore()));
+                        .anyMatch(entry -> entry.csn() != 0
+                                && !entry.isEmpty()
+                                && (csn == entry.csn() || csn == entry.csnBefore()));
                 throw hadPoint
-                        ? new TarnException(ErrorCode.VERSION_NOT_AVAILABLE, "migration at CSN " + csn + " has no restore point")
-                                .withDetail("It has expired, was purged or exceeded a limit, or restore points were off.")
+                        ? new TarnException(
+                                        ErrorCode.VERSION_NOT_AVAILABLE,
+                                        "migration at CSN " + csn + " has no restore point")
+                                .withDetail(
+                                        "It has expired, was purged or exceeded a limit, or restore points were off.")
                         : e;
             }
             return view;

@@ -139,7 +139,8 @@ public final class RestorePoints {
             } else if (change instanceof CatalogChange.DropTable) {
                 hasDdl |= before.catalog().object(change.tableId()) != null; // A stage drops its shadow table.
             } else {
-                hasDdl |= !(change instanceof CatalogChange.Backfill || change instanceof CatalogChange.CompleteStatementJob);
+                hasDdl |= !(change instanceof CatalogChange.Backfill
+                        || change instanceof CatalogChange.CompleteStatementJob);
             }
         }
         long rows = 0;

@@ -66,12 +66,13 @@ public final class RunningMigration {
             measureWaits(holder);
         }
         DatabaseVersion tip = context.pipeline.tip();
-Catalog before = tip.catalog();
+        Catalog before = tip.catalog();
         Catalog after = changes.applyTo(before);
         List<RestorePoint.Table> tables = RestorePoints.tablesOf(changes, before, after, context::nextObjectId);
         // The refresh of a materialized view loses nothing that its query could not compute.
         boolean isEmpty = changes.catalogChanges().isEmpty()
-                && tables.stream().allMatch(table -> before.requireTable(table.id()).query() != null);
+                && tables.stream()
+                        .allMatch(table -> before.requireTable(table.id()).query() != null);
         Map<Long, SequencePosition> positions = new TreeMap<>();
         for (long id : before.idsNotSharedWith(after)) {
             if (before.object(id) instanceof SequenceDef sequence && context.sequences.exists(sequence)) {
@@ -81,7 +82,7 @@ Catalog before = tip.catalog();
         return changes.with(context.migrations.change(
                 entry.committing(isEmpty, positions),
                 isEmpty || RestorePoints.retentionMicros(after) == 0 ? null : tables,
-RestorePoints.lossOf(changes, tip, after, tables)));
+                RestorePoints.lossOf(changes, tip, after, tables)));
     }
 
     /**
@@ -90,8 +91,10 @@ RestorePoints.lossOf(changes, tip, after, tables)));
      * @param isRebuild whether it replaces an index, and so changes no definition
      */
     public CatalogChange completeBuild(boolean isRebuild) {
-        boolean keeps = !isRebuild && RestorePoints.retentionMicros(context.pipeline.tip().catalog()) != 0;
-        return context.migrations.change(entry.committing(isRebuild, Map.of()), keeps ? List.of() : null, RestorePoint.Loss.NONE);
+        boolean keeps = !isRebuild
+                && RestorePoints.retentionMicros(context.pipeline.tip().catalog()) != 0;
+        return context.migrations.change(
+                entry.committing(isRebuild, Map.of()), keeps ? List.of() : null, RestorePoint.Loss.NONE);
     }
 
     /** Reports that the commit is confirmed. */

@@ -155,7 +155,8 @@ final class Projection {
     int[] sourcesIn(Projection earlier) {
         List<Integer> earlierOrdinals = Arrays.stream(earlier.ordinals).boxed().toList();
         return Arrays.stream(ordinals)
-                .map(ordinal -> earlierOrdinals.indexOf(earlier.source.table().ordinalOfSameColumn(source.table(), ordinal)))
+                .map(ordinal ->
+                        earlierOrdinals.indexOf(earlier.source.table().ordinalOfSameColumn(source.table(), ordinal)))
                 .toArray();
     }
 

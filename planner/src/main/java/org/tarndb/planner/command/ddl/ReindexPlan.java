@@ -167,6 +167,12 @@ public final class ReindexPlan extends DdlCommand {
         }
         return session.database()
                 .jobs()
-                .startReindex(table, index, centroids, session.limit(settings).toOptions(), session.origin(table), session.cancellation());
+                .startReindex(
+                        table,
+                        index,
+                        centroids,
+                        session.limit(settings).toOptions(),
+                        session.origin(table),
+                        session.cancellation());
     }
 }
