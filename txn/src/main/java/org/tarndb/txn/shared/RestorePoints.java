@@ -227,8 +227,10 @@ public final class RestorePoints {
     /**
      * Returns the IDs of the migrations whose restore points have expired at a time, or exceed a limit. Their release
      * can add the space that they shared to older ones, so the caller must then measure again.
+     *
+     * @param measuresSpace whether to also apply the limits on space
      */
-    static List<Long> excess(DatabaseVersion version, long micros, StoreManager stores) {
+    static List<Long> excess(DatabaseVersion version, long micros, StoreManager stores, boolean measuresSpace) {
         Catalog catalog = version.catalog();
         List<RestorePoint> points = new ArrayList<>(validAt(micros, catalog));
         Collections.reverse(points);
@@ -245,7 +247,10 @@ public final class RestorePoints {
         // On a full disk, dropping a table must free its space.
         long availableBytes = stores.hasDirectory() ? stores.directory().freeBytes() : heapBytes;
         long freeBytes = Math.min(text == null ? DEFAULT_LIMIT_BYTES : Long.parseLong(text), availableBytes);
-        List<Size> sizes = measure(version, counted);
+        List<Size> sizes = measuresSpace
+                ? measure(version, counted)
+                : new ArrayList<>(
+                        counted.stream().map(point -> new Size(point, 0, 0)).toList());
         sizes.sort(Comparator.comparing(size -> size.point.loss()));
         Set<Long> kept = new HashSet<>();
         for (Size size : sizes) { // One that is too large displaces no other.

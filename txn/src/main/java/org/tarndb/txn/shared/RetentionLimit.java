@@ -29,6 +29,8 @@ final class RetentionLimit {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int PAUSE_FACTOR = 200;
+    private static final int CHANGED_PAUSE_FACTOR = 20;
+    private static final long MIN_PAUSING_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_SLEEP_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final CommitPipeline pipeline;
@@ -44,10 +46,16 @@ final class RetentionLimit {
     private volatile boolean retainsTables;
     private volatile long dueNanos;
 
+    /** The time before which even a new catalog does not repeat the measurement of the restore points' space. */
+    private volatile long pauseEndNanos;
+
+    private volatile boolean isSpacePostponed;
+
     RetentionLimit(CommitPipeline pipeline, StoreManager stores, Clock clock) {
         this.pipeline = pipeline;
         this.stores = stores;
         this.clock = clock;
+        this.pauseEndNanos = clock.nanoTime();
     }
 
     /** Invalidates the slots and releases the restore points that retain too much, if a measurement is due. */
@@ -71,8 +79,9 @@ final class RetentionLimit {
         if (catalog.restorePoints().isEmpty()) {
             return Waits.NO_DEADLINE;
         }
-        long micros =
-                RestorePoints.untilMicros(catalog.restorePoints().get(0), catalog) - DateTimes.toMicros(clock.now());
+        long micros = isSpacePostponed
+                ? 0
+                : RestorePoints.untilMicros(catalog.restorePoints().get(0), catalog) - DateTimes.toMicros(clock.now());
         // The monotonic clock may stand still while the machine is suspended.
         return clock.deadlineAfter(
                 Math.max(INTERVAL_NANOS, Math.min(TimeUnit.MICROSECONDS.toNanos(micros), MAX_SLEEP_NANOS)));
@@ -80,6 +89,7 @@ final class RetentionLimit {
 
     private void measure() {
         long startNanos = clock.nanoTime();
+        boolean measuresSpace = startNanos - pauseEndNanos >= 0;
         try (Pin pin = stores.pin()) {
             DatabaseVersion tip = pipeline.tip();
             ChangeLog log = ChangeLog.of(tip);
@@ -96,7 +106,7 @@ final class RetentionLimit {
             }
             List<Long> excess = tip.catalog().restorePoints().isEmpty()
                     ? List.of()
-                    : RestorePoints.excess(tip, DateTimes.toMicros(clock.now()), stores);
+                    : RestorePoints.excess(tip, DateTimes.toMicros(clock.now()), stores, measuresSpace);
             if (!excess.isEmpty()) {
                 pipeline.prepare(
                         Changes.ofCatalog(new ForgetMigrations(excess, ForgetMigrations.Extent.RESTORE_POINT, null)),
@@ -104,8 +114,12 @@ final class RetentionLimit {
                         null);
                 released.set(true);
             }
-            // Comparing tables on the heap takes longer the more they differ.
-            dueNanos = clock.deadlineAfter(Math.max(INTERVAL_NANOS, PAUSE_FACTOR * (clock.nanoTime() - startNanos)));
+            isSpacePostponed = !measuresSpace;
+            if (measuresSpace) { // Comparing tables on the heap takes longer the more they differ.
+                long nanos = clock.nanoTime() - startNanos;
+                pauseEndNanos = clock.deadlineAfter(nanos < MIN_PAUSING_NANOS ? 0 : CHANGED_PAUSE_FACTOR * nanos);
+                dueNanos = clock.deadlineAfter(Math.max(INTERVAL_NANOS, PAUSE_FACTOR * nanos));
+            }
         } catch (TarnException e) {
             measured = null; // The caller's commit has succeeded, and the next one measures again.
         }
