@@ -108,11 +108,17 @@ class UndoScriptTest {
                 | (1,y,1.5,1) (2,a2,2.5,9) (3,a3,3.5,3)
             DELETE FROM t WHERE id > 1 | UPDATE t SET c = 0 | INSERT INTO t VALUES (1300, 'n') \
                 | (1,a1,1.5,0) (2,a2,2.5,2) (3,a3,3.5,3) (1300,n,7.0,)
-            TRUNCATE t; INSERT INTO t VALUES (1301, 'm'), (1302, 'm') | SELECT | UPDATE t SET c = 0 WHERE id = 1302 \
+            TRUNCATE t; INSERT INTO t VALUES (1301, 'm') | SELECT | INSERT INTO t VALUES (1302, 'm', 7, 0) \
                 | (1,a1,1.5,1) (2,a2,2.5,2) (3,a3,3.5,3) (1302,m,7.0,0)
+            UPDATE t SET c = 0; INSERT INTO t VALUES (1301, 'm'), (1302, 'm') | SELECT \
+                | UPDATE t SET c = 5 WHERE id IN (1, 1302) | (1,a1,1.5,5) (2,a2,2.5,2) (3,a3,3.5,3) (1302,m,7.0,5)
+            UPDATE t SET c = 0; DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (1301, 'm') | SELECT \
+                | UPDATE t SET c = 5 WHERE id = 1 | (1,a1,1.5,5) (2,a2,2.5,2) (3,a3,3.5,3)
+            UPDATE t SET c = 0 WHERE id > 1 | SELECT | UPDATE t SET id = 1300 WHERE id = 1 \
+                | (2,a2,2.5,2) (3,a3,3.5,3) (1300,a1,1.5,1)
             ALTER TABLE t ADD d text; UPDATE t SET d = a | UPDATE t SET c = 0 WHERE id = 1 \
                 | INSERT INTO t VALUES (1300, 'n') | (1,a1,1.5,0) (2,a2,2.5,2) (3,a3,3.5,3) (1300,n,7.0,)
-            ALTER TABLE t ADD d int; ALTER TABLE t ALTER d SET DEFAULT 5 | INSERT INTO t VALUES (1300, 'n') | SELECT \
+            ALTER TABLE t ADD d int DEFAULT 5 | INSERT INTO t VALUES (1300, 'n') | UPDATE t SET d = 5 WHERE id = 1 \
                 | (1,a1,1.5,1) (2,a2,2.5,2) (3,a3,3.5,3) (1300,n,7.0,)
             ALTER TABLE t ALTER b TYPE int | UPDATE t SET b = 8 WHERE id = 1 | UPDATE t SET b = 9 WHERE id = 2 \
                 | (1,a1,8.0,1) (2,a2,9.0,2) (3,a3,3.5,3)
@@ -139,6 +145,12 @@ class UndoScriptTest {
             ALTER TABLE t ALTER b TYPE numeric | UPDATE t SET b = 0.25 WHERE id = 2 | 55000 | (2)
             ALTER TABLE t ADD d int DEFAULT 1 | UPDATE t SET d = 2 | 55000 | (9), (10).
             ALTER TABLE t ADD d int; UPDATE t SET d = c | UPDATE t SET d = NULL WHERE id = 2 | 55000 | (2)
+            ALTER TABLE t ADD d int; ALTER TABLE t ALTER d SET DEFAULT 5 | UPDATE t SET d = 5 WHERE id = 2 | 55000 | (2)
+            TRUNCATE t; INSERT INTO t VALUES (1301, 'm') | UPDATE t SET c = 0 | 55000 | (1301)
+            ALTER TABLE t DROP b | UPDATE t SET id = 1300 WHERE id = 2 | 55000 | (1300)
+            UPDATE t SET c = 0 | UPDATE t SET id = 1300 WHERE id = 2 | 55000 | (1300)
+            UPDATE t SET c = 0 | UPDATE t SET id = id - 1 WHERE id < 3 | 55000 | (1)
+            CREATE UNIQUE INDEX ON t (a); UPDATE t SET c = 0 | UPDATE t SET id = 0, b = 0 WHERE id = 2 | 55000 | (0)
             CREATE TABLE u AS TABLE t | UPDATE u SET c = 0 WHERE id = 2 | 55000 | (2,a2,2.5,0)
             DELETE FROM t WHERE id > 1 | INSERT INTO t VALUES (2, 'n') | 23505 | (2)
             """)
@@ -160,6 +172,163 @@ class UndoScriptTest {
             assertFails("55000", "(2001)", () -> undo("SELECT"));
             run(writer, "ALTER TABLE t ALTER id TYPE int USING id::int - 2000");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UPDATE t SET id = 2001, c = 0 WHERE id = 1                                       | 2001
+            UPDATE t SET id = id - 1, c = -c                                                 | 5
+            UPDATE t SET id = -id WHERE id < 3; UPDATE t SET id = 3 + id WHERE id < 0        | 2
+            DELETE FROM t WHERE id = 2; UPDATE t SET id = 2 WHERE id = 1                     | 2
+            """)
+    void rejectsWriteToRowThatMigrationHasMoved(String migration, int key) throws SQLException {
+        migrate(migration);
+        run(writer, "UPDATE t SET a = 'new' WHERE id = " + key);
+        assertFails("55000", "(" + key + ")", () -> undo("SELECT"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", PRIMARY KEY (id, part)"})
+    void rejectsMovesBetweenPartitions(String key) throws SQLException {
+        run(writer, "CREATE TABLE p (id int, part int, v int" + key + ") PARTITION BY LIST (part)");
+        run(writer, """
+                CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1); CREATE TABLE p2 PARTITION OF p FOR VALUES IN (2);
+                INSERT INTO p VALUES (1, 1, 10), (2, 1, 20)""");
+        migrate("UPDATE p SET part = 2 WHERE id = 1");
+        run(writer, "UPDATE p SET v = 11 WHERE id = 1");
+        assertFails("55000", "(1,2", () -> undo("SELECT"));
+        migrate("UPDATE p SET v = -v");
+        assertFails("55000", "(2,2", () -> undo("UPDATE p SET part = 2 WHERE id = 2"));
+    }
+
+    @Test
+    void rejectsNewerPartition() throws SQLException {
+        run(writer, "CREATE TABLE p (id int) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1)");
+        migrate("ALTER TABLE p ADD v int");
+        String early = script();
+        run(writer, "CREATE TABLE p2 PARTITION OF p FOR VALUES IN (2); INSERT INTO p VALUES (2, 20)");
+        for (String script : List.of(script(), early)) {
+            assertFails("55000", "table \"p\"", () -> run(session, script));
+            run(session, "ROLLBACK");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            json                 | '{"a":  1}'  | '{"a": 1}'   | '{"a":1}'
+            jsonb                | '1.0'        | '1.00'       | '1'
+            numeric              | 1.0          | 1.00         | 1
+            numeric[]            | '{1.0}'      | '{1.00}'     | '{1}'
+            interval             | '1 day'      | '24 hours'   | '1 mon -29 days'
+            float8               | '-0'         | 'NaN'        | 0
+            float8[]             | '{0.3}'      | '{0.30000000000000004}' | '{0.3000000000000001}'
+            bpchar               | 'a'          | 'a '         | 'a  '
+            other.citext         | 'ab'         | 'AB'         | 'Ab'
+            text                 | repeat(md5('a'), 9000) | repeat(md5('b'), 9000) | repeat(md5('c'), 9000)
+            """)
+    void tellsEqualValuesApart(String type, String earlier, String migrated, String later) throws SQLException {
+        run(writer, "CREATE SCHEMA other; CREATE EXTENSION citext SCHEMA other");
+        run(writer, "CREATE TABLE u (id int PRIMARY KEY, v " + type + "); CREATE TABLE expected (LIKE u)");
+        run(writer, "INSERT INTO u VALUES (1, " + earlier + "), (2, " + earlier + ")");
+        run(writer, "INSERT INTO expected VALUES (1, " + earlier + "), (2, " + later + ")");
+        migrate("UPDATE u SET v = " + migrated);
+        run(session, "SET extra_float_digits = 0; SET search_path = ''");
+        undo("UPDATE u SET v = " + later + " WHERE id = 2");
+        run(session, "RESET ALL");
+        assertEquals(query("SELECT e::text FROM expected e ORDER BY id"), query("SELECT u::text FROM u ORDER BY id"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"numeric, 1.0, 1.00", "other.citext, ab, AB"})
+    void restoresFormOfEqualKey(String type, String earlier, String migrated) throws SQLException {
+        run(writer, "CREATE SCHEMA other; CREATE EXTENSION citext SCHEMA other");
+        run(writer, "CREATE TABLE u (id " + type + " PRIMARY KEY, v int); INSERT INTO u VALUES ('" + earlier + "', 1)");
+        migrate("UPDATE u SET id = '" + migrated + "', v = 2");
+        run(session, script());
+        assertEquals(List.of("(" + earlier + ",1)"), query("SELECT u::text FROM u"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            DELETE FROM child | DELETE FROM parent WHERE id = 1 | 23503
+            DELETE FROM parent WHERE id = 1 | INSERT INTO child VALUES (3, 2, 'b') | (1,1,a,2) (2,2,b,4) (3,2,b,6)
+            UPDATE parent SET code = upper(code) | DELETE FROM parent WHERE id = 1 | (2,2,b,4)
+            UPDATE parent SET code = upper(code) | UPDATE parent SET code = 'x' WHERE id = 1 | (1,1,x,2) (2,2,b,4)
+            UPDATE parent SET code = upper(code) | INSERT INTO child VALUES (3, 2, 'B') | 23503
+            UPDATE parent SET code = upper(code) | INSERT INTO parent (code) VALUES ('a') | 23505
+            UPDATE parent SET id = id + 10 | SELECT | (1,1,a,2) (2,2,b,4)
+            UPDATE parent SET id = id + 10 | INSERT INTO child VALUES (3, 12) | 23503
+            UPDATE child SET parent = 2, code = 'b' | DELETE FROM parent WHERE id = 1 | 23503
+            ALTER TABLE child DROP parent | DELETE FROM parent WHERE code = 'a' | (2,2,b,4)
+            """)
+    void mergesBesideCascades(String migration, String write, String expected) throws SQLException {
+        run(writer, """
+                CREATE TABLE parent (id int GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY, code text UNIQUE);
+                CREATE TABLE child (id int PRIMARY KEY, parent int REFERENCES parent ON DELETE CASCADE ON UPDATE CASCADE,
+                    code text REFERENCES parent (code) ON DELETE CASCADE ON UPDATE CASCADE,
+                    twice int GENERATED ALWAYS AS (id * 2) STORED);
+                INSERT INTO parent (code) VALUES ('a'), ('b'); INSERT INTO child VALUES (1, 1, 'a'), (2, 2, 'b')""");
+        migrate(migration);
+        run(writer, write);
+        String children = "SELECT child::text FROM child ORDER BY id";
+        if (expected.startsWith("(")) {
+            run(session, script());
+            assertEquals(expected, String.join(" ", query(children)));
+        } else {
+            List<String> rows = query(children);
+            assertFails(expected, "", () -> run(session, script()));
+            run(session, "ROLLBACK");
+            assertEquals(rows, query(children));
+        }
+    }
+
+    @Test
+    void neverCascadesFromPartition() throws SQLException {
+        run(writer, """
+                CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p DEFAULT;
+                CREATE TABLE u (id int REFERENCES p ON DELETE CASCADE) PARTITION BY LIST (id);
+                CREATE TABLE u1 PARTITION OF u DEFAULT""");
+        migrate("ALTER TABLE t ALTER c SET DEFAULT 1; INSERT INTO p VALUES (1)");
+        run(writer, "INSERT INTO u VALUES (1)");
+        assertFails("23503", "(1)", () -> run(session, script()));
+    }
+
+    @Test
+    void neverCascadesThroughNewerKey() throws SQLException {
+        migrate("ALTER TABLE t ALTER c SET DEFAULT 1; INSERT INTO t VALUES (1300, 'm')");
+        String script = script();
+        run(writer, "CREATE TABLE u (id int REFERENCES t ON DELETE CASCADE); INSERT INTO u VALUES (1300)");
+        assertFails("55000", "table \"u\"", () -> run(session, script));
+    }
+
+    @Test
+    void undoesMigrationsInReverseOrderAndOnlyOnce() throws SQLException {
+        migrate("UPDATE t SET c = 0");
+        String first = script();
+        migrate("UPDATE t SET c = 9, a = 'x'");
+        assertFails("55000", "later migration 2", () -> run(session, first));
+        run(session, "ROLLBACK");
+        undo("SELECT");
+        run(session, first);
+        assertEquals(List.of("(1,a1,1.5,1)", "(2,a2,2.5,2)", "(3,a3,3.5,3)"), query(FIRST_ROWS));
+        assertFails("55000", "already undone", () -> run(session, first));
+    }
+
+    @Test
+    void failsIfRestorePointIsPurged() throws SQLException {
+        migrate("UPDATE t SET c = 0");
+        assertFails("72000", "", () -> undo("UPDATE t SET b = 0 WHERE id = 1; SELECT tarn_purge_restore_points()"));
+        assertEquals(List.of("0"), query("SELECT max(c) FROM t"));
+    }
+
+    @Test
+    void neverMergesOnlyRowsThatPolicyShows() throws SQLException {
+        run(session, """
+                CREATE ROLE owner; GRANT ALL ON SCHEMA public TO owner; ALTER TABLE t OWNER TO owner;
+                ALTER TABLE t ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY; CREATE POLICY p ON t USING (id = 1)""");
+        migrate("UPDATE t SET c = 0; DELETE FROM t WHERE id = 2");
+        String script = script();
+        assertFails("42501", "", () -> run(session, "SET ROLE owner; " + script));
     }
 
     @Test
@@ -247,7 +416,11 @@ class UndoScriptTest {
         migrate("ALTER TABLE t ADD " + name + " int");
         run(session, script());
         assertFalse(query("SHOW CREATE TABLE t").toString().contains("DROP"));
-        assertEquals(List.of("1200"), query("SELECT count(*) FROM t"));
+        run(writer, "ALTER TABLE t RENAME a TO " + name + "; ALTER TABLE t RENAME TO " + name);
+        run(writer, "COMMENT ON COLUMN " + name + ".b IS '$$ \\ :x ''\n;'");
+        migrate("ALTER TABLE " + name + " DROP b, ALTER " + name + " TYPE text; DELETE FROM " + name + " WHERE id = 1");
+        run(session, script());
+        assertEquals(List.of("1200"), query("SELECT count(b) FROM " + name));
     }
 
     @Test

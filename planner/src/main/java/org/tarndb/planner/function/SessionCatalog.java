@@ -30,6 +30,12 @@ public interface SessionCatalog {
     /** Throws FEATURE_NOT_SUPPORTED unless the transaction has restored the definitions that a migration changed. */
     void verifyUndo(long migrationId);
 
+    /** Throws, now or at the transaction's commit, if a later migration has affected the tables of a migration. */
+    void startUndo(long migrationId, EvaluationContext context);
+
+    /** Throws, now or at the transaction's commit, if an undo cannot pair some rows of a table by their keys. */
+    void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context);
+
     /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */
     @Nullable
     TarnException inputError(String text, String typeName, EvaluationContext context);

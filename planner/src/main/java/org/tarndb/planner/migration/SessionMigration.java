@@ -2,6 +2,10 @@ package org.tarndb.planner.migration;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.function.BiConsumer;
+import org.tarndb.storage.version.DatabaseVersion;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -48,6 +52,9 @@ public final class SessionMigration implements MigrationSession {
     private final BlockingChecks rules;
     private final StagePlanner stages;
     private final StageChoice choice;
+    /** The checks of the committed rows that must hold until the transaction ends. */
+    private final Map<Object, BiConsumer<DatabaseVersion, Cancellation>> checks = new LinkedHashMap<>(0);
+
     private boolean isStartingJob;
 
     /** Whether a function has changed the session, for example with {@code set_config}. */
@@ -372,6 +379,7 @@ public final class SessionMigration implements MigrationSession {
         times.truncate(0);
         names.clear();
         counts.clear();
+        checks.clear();
         fallback.onEnd();
         hasEffects = false;
         plainWrite = null;
@@ -395,6 +403,7 @@ public final class SessionMigration implements MigrationSession {
                 counts.requireTrue(open.migrations().migration());
                 open.migrations().cutOver(cancellation); // Its repairs run statements in this session.
                 requireNoConflict();
+                runChecks(open.migrations().migration().tip(), cancellation);
             }
             return true;
         };
@@ -437,12 +446,27 @@ public final class SessionMigration implements MigrationSession {
     }
 
     @Override
-    public void afterRound() {
+    public void afterRound(DatabaseVersion version, Cancellation cancellation) {
         String name = names.findChanged();
         if (name != null) {
             throw Migration.outdated("definition of \"" + name + "\" changed during a backfill");
         }
         requireNoConflict();
+        runChecks(version, cancellation);
+    }
+
+    /**
+     * Adds a check that runs after each round, and under the locks of the commit. It replaces one with the same key, and
+     * may keep versions, which the open transaction pins.
+     */
+    public void addCheck(Object key, BiConsumer<DatabaseVersion, Cancellation> check) {
+        if (host.open() != null) {
+            checks.put(key, check);
+        }
+    }
+
+    private void runChecks(DatabaseVersion version, Cancellation cancellation) {
+        checks.values().forEach(check -> check.accept(version, cancellation));
     }
 
     // Counts (invariant M7)

@@ -25,6 +25,9 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.planner.undo.UndoScript;
+import org.tarndb.planner.undo.KeyCheck;
+import java.util.function.BiConsumer;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.planner.undo.UndoneMigration;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -77,11 +80,39 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     public String undoScript(@Nullable Long migrationId, EvaluationContext context) {
         try (Pin pin = engine.database().stores().pin()) {
             return UndoScript.of(
-                    UndoneMigration.find(engine.database(), migrationId),
-                    new Authorizer(
-                            catalog(), context.session().services().authorizer().userId()),
-                    this,
-                    context.cancellation());
+                    UndoneMigration.find(engine.database(), migrationId), user(context), this, context.cancellation());
+        }
+    }
+
+    private Authorizer user(EvaluationContext context) {
+        return new Authorizer(
+                catalog(), context.session().services().authorizer().userId());
+    }
+
+    @Override
+    public void startUndo(long migrationId, EvaluationContext context) {
+        UndoneMigration undone = UndoneMigration.find(engine.database(), migrationId);
+        checkUntilCommit(
+                List.of(migrationId),
+                (version, cancellation) -> undone.requireLast(engine.database(), version.catalog()),
+                context);
+    }
+
+    @Override
+    public void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context) {
+        try (Pin pin = engine.database().stores().pin()) {
+            checkUntilCommit(
+                    List.of(migrationId, table, rows),
+                    new KeyCheck(UndoneMigration.find(engine.database(), migrationId), table, rows, user(context)),
+                    context);
+        }
+    }
+
+    private void checkUntilCommit(Object key, BiConsumer<DatabaseVersion, Cancellation> check, EvaluationContext context) {
+        check.accept(engine.database().confirmedVersion(), context.cancellation());
+        SessionMigration migration = transaction.migration();
+        if (migration != null) {
+            migration.addCheck(key, check);
         }
     }
 

@@ -5,7 +5,10 @@ import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
@@ -20,7 +23,7 @@ import org.tarndb.storage.type.SqlType;
  * which also sees the rows that are written until the commit. They use the definitions after the migration.
  */
 record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
-    private static final int LISTED_ROWS = 10;
+    static final int LISTED_ROWS = 10;
 
     /** Returns the condition that two versions of a table with the same key have the same row. */
     static String sameKey(String alias, TableDef table, String otherAlias, TableDef other) {
@@ -34,7 +37,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         List<String> conditions = new ArrayList<>(List.of(sameKey("t", table, "a", table)));
         for (int i = 0; i < table.columns().size(); i++) {
             ColumnDef column = table.columns().get(i);
-            if (!table.primaryKey().contains(i) && !column.isGenerated()) {
+            if (!(table.primaryKey().contains(i) && Values.isExact(column.type())) && !column.isGenerated()) {
                 conditions.add(Values.same(Values.of("t", column), Values.of("a", column), column.type()));
             }
         }
@@ -68,16 +71,16 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                 : Values.differs(
                         value, "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type), type);
         String from = current(table);
-        String condition = fromDefault;
+        String condition;
         Object missing = table.missingValue(ordinal);
         if (migration.rows(table.id(), true) != null) {
             from += " LEFT JOIN " + migration.afterItem(table.id()) + " ON " + sameKey("t", table, "a", table);
             condition = "CASE WHEN " + Values.key("a", table).get(0) + " IS NULL THEN " + fromDefault + " ELSE "
                     + Values.differs(value, Values.of("a", column), type) + " END";
-        } else if (missing != null) {
-            condition += " AND " + Values.differs(value, type.literal(missing) + Values.cast(type), type);
-        } else if (sql != null) { // The older rows are null if the default was set afterward.
-            condition += " AND " + value + " IS NOT NULL";
+        } else { // Without the migration's rows, an older row that has been set to the default looks like a new one.
+            condition = missing == null
+                    ? value + " IS NOT NULL"
+                    : Values.differs(value, type.literal(missing) + Values.cast(type), type);
         }
         add(
                 table,
@@ -129,26 +132,21 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         }
     }
 
-    /** Checks that the rows whose earlier key is unknown have been neither updated nor deleted. */
-    void ofMovedRows(RowChanges rows) {
-        TableDef table = rows.after;
-        String condition = notExists(current(table), isUnwritten(table));
-        if (!rows.isReplaced) {
-            List<String> same = new ArrayList<>(List.of(sameKey("a", table, "b", rows.before)));
-            for (Pair pair : Lists.filter(rows.pairs, rows.changed::contains)) {
-                same.add(Values.same(
-                        Values.of("a", pair.after()) + "::text",
-                        Values.of("b", pair.before()) + "::text",
-                        SqlType.TEXT));
-            }
-            condition += "\n    AND " + notExists(migration.beforeItem(table.id()), String.join(" AND ", same));
-        }
-        add(
-                table,
-                null,
-                condition,
-                "the keys of " + table.describe() + " were changed, and such rows have been written since",
-                "To restore the earlier rows in addition to the written ones, delete the next statement.");
+    /** Checks that no change of a key has separated the versions of a row. */
+    void ofKeys(TableDef table, KeyCheck.Scope scope) {
+        script.add(
+                "Fails if " + KeyCheck.problem(table, scope) + ". "
+                        + (scope == KeyCheck.Scope.DAMAGED
+                                ? "Give them their earlier keys, or delete the next statement to treat them as new rows."
+                                : "To pair the rows by their keys anyway, delete the next statement."),
+                "SELECT tarn_undo_check_keys(" + migration.entry().id() + ", " + quoteLiteral(DdlGenerator.name(table))
+                        + ", '" + scope.name().toLowerCase(Locale.ROOT) + "')");
+    }
+
+    /** Returns the error for a conflict. */
+    static TarnException error(String message, List<String> rows) {
+        return new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, message)
+                .withDetail("The rows include " + String.join(", ", rows) + ".");
     }
 
     private static String current(TableDef table) {
@@ -159,24 +157,21 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         return "column \"" + column.name() + "\" of " + table.describe();
     }
 
-    /** @param from the FROM clause, or null to check the rows as they were after the migration */
-    private void add(TableDef table, @Nullable String from, String condition, String problem, String remedy) {
-        String alias = from == null ? "a" : "t";
+    private void add(TableDef table, String from, String condition, String problem, String remedy) {
         List<String> key = Lists.map(Lists.range(table.primaryKey().size()), part -> {
             ColumnDef column = table.columns().get(table.primaryKey().get(part));
             // The temporary table must not keep a type from being dropped.
-            return Values.of(alias, column) + (column.typeAddresses().isEmpty() ? "" : "::text") + " AS "
+            return Values.of("t", column) + (column.typeAddresses().isEmpty() ? "" : "::text") + " AS "
                     + quote("key" + (part + 1));
         });
-        String row = "left(ROW(" + alias + ".*)::text, 200)";
+        String row = "left(ROW(t.*)::text, 200)";
         script.add(
                 "Fails if " + problem + ". " + remedy,
                 "CREATE TEMP TABLE " + script.nextCheckName() + " ON COMMIT DROP AS WITH found AS NOT MATERIALIZED (\n"
                         + "    SELECT " + (key.isEmpty() ? row + " AS key1" : String.join(", ", key)) + " FROM "
-                        + (from == null ? migration.afterItem(table.id()) : from)
+                        + from
                         + "\n    WHERE " + condition + ")\nSELECT *, tarn_conflict("
-                        + quoteLiteral(
-                                "cannot undo migration " + migration.entry().id() + ": " + problem)
+                        + quoteLiteral(migration.refusal(problem))
                         + ",\n    ARRAY(SELECT " + (key.isEmpty() ? "key1" : "ROW(found.*)::text")
                         + " FROM found LIMIT "
                         + LISTED_ROWS + ")) FROM found");

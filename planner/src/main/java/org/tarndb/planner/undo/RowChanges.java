@@ -3,6 +3,8 @@ package org.tarndb.planner.undo;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
+import org.tarndb.planner.undo.KeyCheck.Scope;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +29,7 @@ import org.tarndb.storage.version.TableVersion;
  * Values of different types are equal if their text is.
  */
 final class RowChanges {
-    /** The number of rows on each side that are searched for a changed key. */
+    /** The number of rows that must differ in the unchanged columns. */
     private static final int SAMPLE_ROWS = 10_000;
 
     /** A column that both versions have, and that was not generated before the migration. */
@@ -47,8 +49,10 @@ final class RowChanges {
 
     boolean hasDeleted;
     boolean hasInserted;
-    /** Whether a row seems to have got another key, so that a later write to it cannot be merged. */
-    boolean hasMovedRows;
+    /** Whether the unchanged columns tell the removed and changed rows apart, so that none can have taken another's key. */
+    private boolean areIdentified;
+    /** Whether the changed rows may have exchanged their values. */
+    private boolean arePermuted;
     /** Whether the rows differ and have no common key. All of them then count as deleted and inserted. */
     boolean isReplaced;
 
@@ -64,17 +68,17 @@ final class RowChanges {
                 pairs.add(new Pair(i, column, ordinal, after.columns().get(ordinal)));
             }
         }
-        TableVersion old = migration.rows(before.id(), false);
-        TableVersion migrated = migration.rows(before.id(), true);
+        StoredRows old = migration.rows(before.id(), false);
+        StoredRows migrated = migration.rows(before.id(), true);
         if (old == null || migrated == null || before.isPartitioned()) {
             return;
         }
         if (hasSameKey()) {
             compare(old, migrated, cancellation);
-        } else if (!dropped.isEmpty() || sum(old, false, cancellation) != sum(migrated, true, cancellation)) {
+        } else if (!dropped.isEmpty() || sum(old, cancellation) != sum(migrated, cancellation)) {
             isReplaced = true;
-            hasDeleted = !old.rows().isEmpty();
-            hasInserted = !migrated.rows().isEmpty();
+            hasDeleted = !old.data().rows().isEmpty();
+            hasInserted = !migrated.data().rows().isEmpty();
         }
     }
 
@@ -90,78 +94,98 @@ final class RowChanges {
                 });
     }
 
-    private void compare(TableVersion old, TableVersion migrated, Cancellation cancellation) {
-        List<Pair> values = Lists.filter(pairs, pair -> !before.primaryKey().contains(pair.beforeOrdinal));
-        List<Pair> unchanged = new ArrayList<>(values);
-        Set<Long> removed = new HashSet<>();
-        Set<Long> written = new HashSet<>();
-        DiffCursor<byte[]> change =
-                migrated.rows().changesSince(old.rows(), KeyRange.all(), cancellation::throwIfCancelled);
+    private void compare(StoredRows old, StoredRows migrated, Cancellation cancellation) {
+        // Equal keys can differ too, as in their case or scale.
+        List<Pair> values = Lists.filter(
+                pairs, pair -> !before.primaryKey().contains(pair.beforeOrdinal) || !Values.isExact(pair.after.type()));
+        boolean[] differs = new boolean[values.size()];
+        long[] balances = new long[values.size()];
+        List<byte[]> sample = new ArrayList<>();
+        DiffCursor<byte[]> change = migrated.changesSince(old, cancellation);
         while (change.next()) {
             cancellation.throwIfCancelled();
-            byte[] from = attach(before, old, change.before());
-            byte[] to = attach(after, migrated, change.after());
+            byte[] from = change.before();
+            byte[] to = change.after();
             hasDeleted |= to == null;
             hasInserted |= from == null;
-            if (from != null && to == null && removed.size() < SAMPLE_ROWS) {
-                removed.add(hash(from, false, values));
-            } else if (to != null && written.size() < SAMPLE_ROWS) {
-                written.add(hash(to, true, values));
+            if (from != null && sample.size() < SAMPLE_ROWS) {
+                sample.add(change.key());
             }
-            for (int i = unchanged.size() - 1; from != null && to != null && i >= 0; i--) {
-                if (!isSame(unchanged.get(i), from, to)) {
-                    changed.add(unchanged.remove(i));
-                }
+            for (int i = 0; from != null && to != null && i < differs.length; i++) {
+                Pair pair = values.get(i);
+                Object first = old.value(from, pair.beforeOrdinal);
+                Object second = migrated.value(to, pair.afterOrdinal);
+                differs[i] = differs[i] || !isSame(pair, first, second);
+                balances[i] += differs[i] ? hash(first) - hash(second) : 0;
             }
         }
-        hasMovedRows =
-                hasInserted && before.hasPrimaryKey() && !values.isEmpty() && !Collections.disjoint(removed, written);
+        List<Integer> unchanged = new ArrayList<>();
+        for (int i = 0; i < differs.length; i++) {
+            if (differs[i]) {
+                changed.add(values.get(i));
+            } else if (!before.primaryKey().contains(values.get(i).beforeOrdinal)) {
+                unchanged.add(values.get(i).beforeOrdinal);
+            }
+        }
+        arePermuted = !changed.isEmpty() && Arrays.stream(balances).allMatch(balance -> balance == 0);
+        Set<Long> seen = new HashSet<>();
+        areIdentified = Lists.allMatch(
+                sample, key -> seen.add(old.hash(Objects.requireNonNull(old.get(key)), before, unchanged)));
     }
 
-    private static byte @Nullable [] attach(TableDef table, TableVersion data, byte @Nullable [] row) {
-        return row == null ? null : data.largeValues().attach(table, row, ordinal -> true);
+    private static long hash(@Nullable Object value) {
+        return StoredRows.mix(value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value));
     }
 
-    private boolean isSame(Pair pair, byte[] from, byte[] to) {
-        Object old = before.layout().get(from, pair.beforeOrdinal);
-        Object migrated = after.layout().get(to, pair.afterOrdinal);
+    private static boolean isSame(Pair pair, @Nullable Object old, @Nullable Object migrated) {
         if (old == null || migrated == null) {
             return old == null && migrated == null;
         }
-        if (!pair.isRetyped() && Objects.deepEquals(old, migrated)) {
+        if (!pair.isRetyped() && Values.isExact(pair.before.type()) && Objects.deepEquals(old, migrated)) {
             return true;
         }
         // The script's session may have another time zone.
         return pair.before.type().dependsOnZone() == pair.after.type().dependsOnZone()
-                && text(pair.before, old).equals(text(pair.after, migrated));
-    }
-
-    private static String text(ColumnDef column, @Nullable Object value) {
-        return value == null ? "\0" : column.type().format(value, ZoneOffset.UTC);
-    }
-
-    private long hash(byte[] row, boolean isAfter, List<Pair> columns) {
-        StringBuilder all = new StringBuilder();
-        for (Pair pair : columns) {
-            String value = isAfter
-                    ? text(pair.after, after.layout().get(row, pair.afterOrdinal))
-                    : text(pair.before, before.layout().get(row, pair.beforeOrdinal));
-            all.append(value.length()).append(':').append(value);
-        }
-        return UUID.nameUUIDFromBytes(all.toString().getBytes(StandardCharsets.UTF_8))
-                .getMostSignificantBits();
+                && pair.before.type().format(old, ZoneOffset.UTC).equals(pair.after.type().format(migrated, ZoneOffset.UTC));
     }
 
     /** Returns a hash of all rows that does not depend on their order. */
-    private long sum(TableVersion data, boolean isAfter, Cancellation cancellation) {
+    private long sum(StoredRows version, Cancellation cancellation) {
+        List<Integer> ordinals = Lists.map(pairs, Pair::beforeOrdinal);
         long sum = 0;
-        Cursor<byte[]> row =
-                data.rows(isAfter ? after : before, ordinal -> true).uncachedCursor(KeyRange.all());
+        Cursor<byte[]> row = version.data().rows().uncachedCursor(KeyRange.all());
         while (row.next()) {
             cancellation.throwIfCancelled();
-            sum += hash(row.value(), isAfter, pairs);
+            sum += version.hash(row.value(), before, ordinals);
         }
         return sum;
+    }
+
+    /** Returns the checks for the rows of a table, or for those of all partitions, between which a row can move. */
+    static List<Scope> keyChecks(List<RowChanges> leaves) {
+        if (Lists.anyMatch(leaves, leaf -> leaf.isReplaced)) {
+            return List.of(Scope.ALL);
+        }
+        boolean hasDeleted = Lists.anyMatch(leaves, leaf -> leaf.hasDeleted);
+        boolean hasInserted = Lists.anyMatch(leaves, leaf -> leaf.hasInserted);
+        List<Scope> scopes = new ArrayList<>();
+        if (Lists.anyMatch(
+                leaves,
+                leaf -> leaf.before.hasPrimaryKey()
+                        && !leaf.changed.isEmpty()
+                        && !leaf.areIdentified
+                        && (hasDeleted || hasInserted || leaf.arePermuted))) {
+            scopes.add(Scope.WRITTEN);
+        } else if (hasDeleted && hasInserted) {
+            scopes.add(Scope.INSERTED);
+        }
+        if (Lists.anyMatch(
+                leaves,
+                leaf -> (leaf.before.hasPrimaryKey() || leaves.size() > 1)
+                        && !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()))) {
+            scopes.add(Scope.DAMAGED);
+        }
+        return scopes;
     }
 
     /** Returns whether the undo writes rows of the table. */

@@ -111,9 +111,6 @@ final class TableUndo {
 
     /** Adds the statements that need the table as the migration has left it. */
     void addChecks(Conflicts conflicts, RowMerge merge) {
-        if (rows.hasMovedRows || (rows.isReplaced && rows.hasInserted)) {
-            conflicts.ofMovedRows(rows);
-        }
         if (rows.hasInserted) {
             merge.deleteInserted(rows);
         }

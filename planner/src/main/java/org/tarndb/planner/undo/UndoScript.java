@@ -101,7 +101,7 @@ public final class UndoScript {
     public static String of(
             UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
         UndoScript undo = new UndoScript(migration, user, session);
-        migration.point().tableIds().forEach(undo::requireReader); // Before any row is read
+        migration.point().tableIds().forEach(id -> migration.requireReader(id, user)); // Before any row is read
         undo.plan(cancellation);
         undo.authorize();
         return undo.write();
@@ -197,25 +197,9 @@ public final class UndoScript {
                                 && definition.subject().id() == tableId);
     }
 
-    private void requireReader(long tableId) {
-        Catalog catalog = newestWith(tableId);
-        if (catalog.object(tableId) instanceof TableDef table
-                && !(catalog.table(tableId) == user.catalog().table(tableId)
-                        ? user.canReadAll(table)
-                        : user.isAdministrator()
-                                || (user.inherits(catalog.ownerOf(table))
-                                        && !RowSecurity.of(table).enabled()))) {
-            throw Authorizer.denied(table);
-        }
-    }
-
-    private Catalog newestWith(long id) {
-        return user.catalog().object(id) != null ? user.catalog() : after.object(id) != null ? after : before;
-    }
-
     private void authorize() {
         for (long id : affected) {
-            Catalog catalog = newestWith(id);
+            Catalog catalog = migration.newestWith(id, user);
             SchemaObject object = Objects.requireNonNull(catalog.object(id));
             if (!user.inherits(catalog.ownerOf(object))) {
                 throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of " + object.describe());
@@ -237,6 +221,13 @@ public final class UndoScript {
                 "Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.", "BEGIN");
         script.add("SET LOCAL online_ddl = prefer");
         script.add("SET LOCAL online_dml = on");
+        script.add("SET LOCAL extra_float_digits = 1"); // Values are compared and converted as text.
+        script.add("SET LOCAL row_security = off"); // A policy then fails the script instead of hiding rows.
+        if (Stream.of(before, after).anyMatch(catalog -> !catalog.extensions().isEmpty())) {
+            Set<String> path = new LinkedHashSet<>(DdlScript.searchPath(before));
+            path.addAll(DdlScript.searchPath(after));
+            script.add("SET LOCAL search_path = " + (path.isEmpty() ? "''" : String.join(", ", path)));
+        }
         if (missing.stream().anyMatch(definition -> definition.subject().kind().isRoutine())) {
             script.add("SET LOCAL check_function_bodies = off");
         }
@@ -252,15 +243,29 @@ public final class UndoScript {
                         : table.kind() == ObjectKind.TABLE
                                 && !table.isPartitioned()
                                 && drops.contains(ObjectAddress.of(table))));
-        withRows.forEach(table -> script.add(
-                "Triggers do not fire for this transaction's writes. They keep firing for all others.",
-                "ALTER TABLE " + DdlGenerator.name(table) + " DISABLE TRIGGER USER"));
+        if (!withRows.isEmpty()) {
+            script.comment("Triggers do not fire for this transaction's writes. They keep firing for all others.");
+            withRows.forEach(table -> script.alter(table, "DISABLE TRIGGER USER"));
+        }
+        script.add(
+                "Fails if a later migration has affected the same tables. Undo that one first, or delete the next"
+                        + " statement to treat its changes as later writes.",
+                UndoneMigration.startStatement(id));
         Predicate<ObjectAddress> isForeignKey = address -> address.kind() == ObjectKind.CONSTRAINT
                 && after.object(address.id()) instanceof TableDef table
                 && table.foreignKey(address.part()) != null
                 && after.inheritedFrom(address) == null;
         addDrops(isForeignKey);
         Conflicts conflicts = new Conflicts(migration, laterDdl, script);
+        for (TableDef table : after.tables()) {
+            if (after.parentOf(table) == null) {
+                RowChanges.keyChecks(after.withPartitions(table).stream()
+                                .flatMap(leaf -> Stream.ofNullable(leaf.isPartitioned() ? null : tables.get(leaf.id())))
+                                .map(leaf -> leaf.rows)
+                                .toList())
+                        .forEach(scope -> conflicts.ofKeys(table, scope));
+            }
+        }
         for (TableDef table : withRows) {
             if (tables.containsKey(table.id())) {
                 tables.get(table.id()).addChecks(conflicts, merge);
@@ -298,7 +303,6 @@ public final class UndoScript {
         Map<String, Set<String>> migrated = UndoneMigration.dump(after, session);
         Map<String, Set<String>> current = UndoneMigration.dump(user.catalog(), session);
         Set<String> changed = new TreeSet<>();
-        Set<Long> tableIds = new HashSet<>(affected);
         for (long id : affected) {
             for (Catalog catalog : List.of(before, after)) {
                 Stream.ofNullable(catalog.object(id))
@@ -309,26 +313,12 @@ public final class UndoScript {
                                                 && user.catalog().object(id) == null))
                         .forEach(object -> changed.add(object.describe()));
             }
-            TableDef table = user.catalog().table(id);
-            if (table != null && tables.containsKey(id) && tables.get(id).rows.needsWrites()) {
-                user.catalog().referencesToRowsOf(table).stream() // A newer key could cascade.
-                        .filter(reference -> !after.contains(ObjectAddress.of(
-                                ObjectKind.CONSTRAINT,
-                                reference.table().id(),
-                                reference.key().id())))
-                        .forEach(reference -> changed.add(reference.table().describe()));
-            }
         }
-        List<Long> later = migration.laterMigrations(tableIds);
-        String prefix = "cannot undo migration " + migration.entry().id() + ": ";
-        if (!changed.isEmpty() || !later.isEmpty()) {
+        if (!changed.isEmpty()) {
             refuse(
                     "Undo the later migration first, or adapt this script to it and delete the next statement.",
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    prefix
-                            + (changed.isEmpty()
-                                    ? "the later migration " + later.get(0) + " has changed the same tables"
-                                    : "a later migration has changed " + String.join(", ", changed)));
+                    "a later migration has changed " + String.join(", ", changed));
         }
         boolean hasLargeObjects = migration.point().tableIds().stream()
                 .flatMap(id -> Stream.ofNullable(after.object(id)))
@@ -337,7 +327,7 @@ public final class UndoScript {
             refuse(
                     "Add the statements that reverse those changes, if any are needed, and delete the next statement.",
                     ErrorCode.FEATURE_NOT_SUPPORTED,
-                    prefix + "it has changed "
+                    "it has changed "
                             + (hasLargeObjects
                                     ? "large objects"
                                     : "a role, a publication, default privileges or a setting of the database"));
@@ -345,11 +335,11 @@ public final class UndoScript {
         return changed.isEmpty();
     }
 
-    private void refuse(String remedy, ErrorCode code, String message) {
+    private void refuse(String remedy, ErrorCode code, String problem) {
         script.add(
                 remedy,
                 DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + code.sqlState() + "',\n    MESSAGE = "
-                        + quoteLiteral(message) + "; END"));
+                        + quoteLiteral(migration.refusal(problem)) + "; END"));
     }
 
     /** Detaches the partitions and sequences that must not go with their new parents. */

@@ -1,6 +1,14 @@
 package org.tarndb.planner.undo;
 
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.function.Function;
+import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.planner.collect.Lists;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.RowSecurity;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,16 +75,41 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return point.after();
     }
 
-    /** Returns the rows of a table before or after the migration, or null if the migration has not affected them. */
+    /** Returns the rows of a table before or after the migration, or null if it had none or they are unaffected. */
     @Nullable
-    TableVersion rows(long tableId, boolean isAfter) {
+    StoredRows rows(long tableId, boolean isAfter) {
+        TableDef definition = (isAfter ? after() : before()).table(tableId);
         for (RestorePoint.Table table : point.tables()) {
-            if (table.id() == tableId && !isToolHistory(tableId)) {
-                return Objects.requireNonNullElse(
-                        version.table(isAfter ? table.afterId() : table.beforeId()), TableVersion.empty());
+            if (table.id() == tableId && definition != null && !isToolHistory(tableId)) {
+                return new StoredRows(
+                        definition,
+                        Objects.requireNonNullElse(
+                                version.table(isAfter ? table.afterId() : table.beforeId()), TableVersion.empty()));
             }
         }
         return null;
+    }
+
+    /** Returns the message that the migration cannot be undone. */
+    String refusal(String problem) {
+        return "cannot undo migration " + entry.id() + ": " + problem;
+    }
+
+    /** Throws INSUFFICIENT_PRIVILEGE unless a user may read all rows of a table. */
+    void requireReader(long tableId, Authorizer user) {
+        Catalog catalog = newestWith(tableId, user);
+        if (catalog.object(tableId) instanceof TableDef table
+                && !(catalog == user.catalog()
+                        ? user.canReadAll(table)
+                        : user.isAdministrator()
+                                || (user.inherits(catalog.ownerOf(table))
+                                        && !RowSecurity.of(table).enabled()))) {
+            throw Authorizer.denied(table);
+        }
+    }
+
+    Catalog newestWith(long id, Authorizer user) {
+        return user.catalog().object(id) != null ? user.catalog() : after().object(id) != null ? after() : before();
     }
 
     /** Returns whether a tool lists its migrations in a table. Without its row, the tool would run this one again. */
@@ -102,13 +135,76 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return entry.sequences().get(sequence.id());
     }
 
-    /** Returns the IDs of the later migrations that have affected the rows of some tables. */
-    List<Long> laterMigrations(Set<Long> tableIds) {
-        return version.catalog().restorePoints().stream()
-                .filter(later ->
-                        later.csn() > point.csn() && later.tableIds().stream().anyMatch(tableIds::contains))
-                .map(RestorePoint::migrationId)
+    /** Returns the statement that starts the undo, by which {@link #requireLast} also recognizes it in the history. */
+    static String startStatement(long id) {
+        return "SELECT tarn_undo_start(" + id + ")";
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE if a later migration has affected the same tables, and is not undone. */
+    public void requireLast(Database database, Catalog current) {
+        requireNoLaterWrites(database, current);
+        for (TableDef table : after().tables()) {
+            TableDef now = current.table(table.id());
+            if (now != null && table.isPartitioned() && !table.equals(before().table(table.id()))) {
+                List<Long> known = Lists.map(after().withPartitions(table), TableDef::id);
+                requireKnown(table, Lists.allMatch(current.withPartitions(now), part -> known.contains(part.id())));
+            }
+            if (now != null && point.tableIds().contains(table.id())) { // A newer foreign key could cascade.
+                Function<ForeignKeyReference, String> name = key -> key.table().id() + " " + key.key().name();
+                List<String> known = Lists.map(after().referencesToRowsOf(table), name);
+                current.referencesToRowsOf(now).forEach(key -> requireKnown(key.table(), known.contains(name.apply(key))));
+            }
+        }
+    }
+
+    private void requireKnown(TableDef table, boolean isKnown) {
+        if (!isKnown) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE, refusal("a later migration has changed " + table.describe()));
+        }
+    }
+
+    private void requireNoLaterWrites(Database database, Catalog current) {
+        List<RestorePoint> later = current.restorePoints().stream()
+                .filter(other -> other.csn() > point.csn() && Lists.anyMatch(other.tableIds(), this::affects))
+                .sorted(Comparator.comparingLong(RestorePoint::csn))
                 .toList();
+        Deque<RestorePoint> inEffect = new ArrayDeque<>();
+        for (RestorePoint other : later) {
+            RestorePoint last = inEffect.peek();
+            // A row that an undo has inserted again has another hidden ID.
+            if (last != null
+                    && isUndo(database, other.migrationId(), last.migrationId())
+                    && Lists.allMatch(
+                            Lists.filter(last.tableIds(), this::affects),
+                            id -> current.table(id) == null || current.requireTable(id).hasPrimaryKey())) {
+                inEffect.pop();
+            } else {
+                inEffect.push(other);
+            }
+        }
+        if (!inEffect.isEmpty()) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    refusal(
+                            isUndo(database, inEffect.getLast().migrationId(), entry.id())
+                                    ? "migration " + inEffect.getLast().migrationId() + " has already undone it"
+                                    : "the later migration " + inEffect.getFirst().migrationId()
+                                            + " has changed the same tables"));
+        }
+    }
+
+    private boolean affects(long tableId) {
+        return !isToolHistory(tableId)
+                && (point.tableIds().contains(tableId)
+                        || !Objects.equals(before().table(tableId), after().table(tableId)));
+    }
+
+    private static boolean isUndo(Database database, long id, long undoneId) {
+        return database.migrations().entries().stream()
+                .filter(other -> other.id() == id)
+                .flatMap(other -> other.origin().statements().stream())
+                .anyMatch(sql -> sql.contains(startStatement(undoneId)));
     }
 
     /**

@@ -25,7 +25,6 @@ final class Values {
             TypeKind.SMALLINT,
             TypeKind.INTEGER,
             TypeKind.BIGINT,
-            TypeKind.CHAR,
             TypeKind.VARCHAR,
             TypeKind.TEXT,
             TypeKind.BYTEA,
@@ -50,14 +49,19 @@ final class Values {
         return compare(first, " IS DISTINCT FROM ", second, type);
     }
 
+    /** Returns whether the equal values of a type are identical. */
+    static boolean isExact(SqlType type) {
+        return Collation.of(type).isDefault()
+                && (EXACT.contains(type.kind()) || (type.kind() == TypeKind.CHAR && type.precision() != SqlType.UNSPECIFIED));
+    }
+
     private static String compare(String first, String operator, String second, SqlType type) {
-        if (type.kind() == TypeKind.REAL || type.kind() == TypeKind.DOUBLE_PRECISION) {
-            // Only the text tells 0 from -0, but extra_float_digits can round it.
-            return "(%1$s, %1$s::text)%2$s(%3$s, %3$s::text)".formatted(first, operator, second);
-        }
-        String cast =
-                !Collation.of(type).isDefault() ? "::text COLLATE \"C\"" : EXACT.contains(type.kind()) ? "" : "::text";
-        return first + cast + operator + second + cast;
+        String identity = isExact(type)
+                ? "%s"
+                : type.kind() == TypeKind.CHAR // A cast would remove the trailing spaces.
+                        ? "ARRAY[%s]::text COLLATE \"C\""
+                        : Collation.of(type).isDefault() ? "%s::text" : "%s::text COLLATE \"C\"";
+        return identity.formatted(first) + operator + identity.formatted(second);
     }
 
     /** Returns the expressions that identify a row. */

@@ -203,10 +203,36 @@ record UndoModel(TreeMap<Integer, Table> tables) {
                                 after.columns().get(number),
                                 now.columns().get(number)));
             }
+            if (mayHaveChangedKeys(before, after, now)) {
+                doubts.add("a row may have got another key");
+            }
             for (int key : union(before.rows(), now.rows())) {
                 put(merged.rows(), key, mergeRow(key, before, after, now, merged));
             }
             return merged;
+        }
+
+        /** The workload changes no key, but the engine cannot always tell that from the versions. */
+        private static boolean mayHaveChangedKeys(Table before, Table after, Table now) {
+            boolean hasDeleted = !after.rows().keySet().containsAll(before.rows().keySet());
+            boolean hasInserted = !before.rows().keySet().containsAll(after.rows().keySet());
+            return after.rows().entrySet().stream().anyMatch(entry -> {
+                Map<Integer, String> oldRow = before.rows().get(entry.getKey());
+                Map<Integer, String> row = entry.getValue();
+                if (row.equals(now.rows().get(entry.getKey()))) {
+                    return false;
+                }
+                boolean reappears = !now.rows().containsKey(entry.getKey())
+                        && now.rows().values().stream().anyMatch(other -> isAlike(after, row, other));
+                return reappears || (!row.equals(oldRow) && (hasDeleted || hasInserted));
+            });
+        }
+
+        private static boolean isAlike(Table table, Map<Integer, String> row, Map<Integer, String> other) {
+            return row.equals(other)
+                    || row.keySet().stream()
+                            .anyMatch(number ->
+                                    table.column(number).unique() && row.get(number).equals(other.get(number)));
         }
 
         private static <T> @Nullable T definition(@Nullable T before, @Nullable T after, @Nullable T now) {
@@ -247,6 +273,8 @@ record UndoModel(TreeMap<Integer, Table> tables) {
                 if (!merged.columns().containsKey(number) && !Objects.equals(value, migrated)) {
                     require(value == null, "a new column has later writes");
                     doubts.add("a new column has been set to null");
+                } else if (!merged.columns().containsKey(number) && newRow == null && !Objects.equals(value, valueOfOlderRows(after, number))) {
+                    doubts.add("a new row has another default than the older rows");
                 }
             });
             return build(merged, number -> {
@@ -267,6 +295,10 @@ record UndoModel(TreeMap<Integer, Table> tables) {
                 }
                 return convert(row.get(number), now.column(number), merged.column(number));
             });
+        }
+
+        private static @Nullable String valueOfOlderRows(Table table, int number) {
+            return table.rows().isEmpty() ? "unknown" : table.rows().firstEntry().getValue().get(number);
         }
 
         private static boolean isUnchanged(

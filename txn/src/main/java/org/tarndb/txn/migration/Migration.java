@@ -121,6 +121,11 @@ public final class Migration implements MigrationHooks {
         return guard.isActive();
     }
 
+    /** Returns the newest version, which has every commit to the tables that the transaction has locked. */
+    public DatabaseVersion tip() {
+        return transaction.context().pipeline.tip();
+    }
+
     RunningStatement newStatement(Cancellation cancellation) {
         return new RunningStatement(transaction, transaction.views().newestToRead(), cancellation);
     }

@@ -2,6 +2,7 @@ package org.tarndb.txn.migration;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.version.DatabaseVersion;
 
 /** The services that a migration needs from the SQL layer. The defaults serve a transaction without a session. */
 public interface MigrationSession {
@@ -41,7 +42,7 @@ public interface MigrationSession {
     }
 
     /** Throws if the stages have used names or times that a serial execution would not have combined. */
-    default void afterRound() {}
+    default void afterRound(DatabaseVersion version, Cancellation cancellation) {}
 
     /** Sets the result of {@code currval} after repairs, or makes it undefined. */
     default void setCurrentValue(long sequenceId, @Nullable Long value) {}

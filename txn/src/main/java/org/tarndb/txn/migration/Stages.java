@@ -142,7 +142,7 @@ public final class Stages {
             }
         }
         repairedSql = null;
-        migration.session().afterRound();
+        migration.session().afterRound(round.version(), round.statement().cancellation());
         return round;
     }
 

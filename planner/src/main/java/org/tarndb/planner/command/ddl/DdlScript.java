@@ -268,18 +268,7 @@ public final class DdlScript {
         Map<String, String> defaults = new TreeMap<>(catalog.access().database().settings());
         defaults.keySet().removeIf(name -> !Set.of("timezone", "datestyle").contains(name.toLowerCase(Locale.ROOT)));
         defaults.forEach((name, value) -> script.statements.add("SET " + name + " = " + quoteLiteral(value)));
-        // Quoted bodies rely on the database's path, and stored SQL does not qualify the operators of extensions.
-        String setting = catalog.access().database().settings().getOrDefault("search_path", "\"$user\"") + ", "
-                + Catalog.DEFAULT_SCHEMA;
-        List<String> path = Stream.concat(
-                        Objects.requireNonNullElse(Identifiers.split(setting, ','), List.<String>of()).stream(),
-                        catalog.extensions().stream()
-                                .map(extension -> extension.name().schema())
-                                .sorted())
-                .distinct()
-                .filter(schema -> catalog.hasSchema(schema) && !Catalog.isSystemSchema(schema))
-                .map(schema -> quote(schema))
-                .toList();
+        List<String> path = searchPath(catalog);
         if (!path.isEmpty() && !path.equals(List.of(Catalog.DEFAULT_SCHEMA))) {
             script.statements.add("SET search_path = " + String.join(", ", path));
         }
@@ -293,6 +282,22 @@ public final class DdlScript {
         script.addRefreshes(); // They need the privileges of the owners.
         script.addPublicationsAndProperties();
         return script.statements;
+    }
+
+    /** Returns the quoted schemas that the statements of a dump need in the search path. */
+    public static List<String> searchPath(Catalog catalog) {
+        // Quoted bodies rely on the database's path, and stored SQL does not qualify the operators of extensions.
+        String setting = catalog.access().database().settings().getOrDefault("search_path", "\"$user\"") + ", "
+                + Catalog.DEFAULT_SCHEMA;
+        return Stream.concat(
+                        Objects.requireNonNullElse(Identifiers.split(setting, ','), List.<String>of()).stream(),
+                        catalog.extensions().stream()
+                                .map(extension -> extension.name().schema())
+                                .sorted())
+                .distinct()
+                .filter(schema -> catalog.hasSchema(schema) && !Catalog.isSystemSchema(schema))
+                .map(schema -> quote(schema))
+                .toList();
     }
 
     private void addPublicationsAndProperties() {

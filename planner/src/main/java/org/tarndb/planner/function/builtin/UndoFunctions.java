@@ -27,6 +27,22 @@ final class UndoFunctions implements FunctionLibrary {
                 .neverNull()
                 .stable();
         d.scalar(
+                        "tarn_undo_start(id bigint) -> boolean",
+                        "Fails the transaction if a later migration has affected the tables of a migration.",
+                        a -> {
+                            services(a).catalog().startUndo(a.integer(0), a.context());
+                            return true;
+                        })
+                .volatileResult();
+        d.scalar(
+                        "tarn_undo_check_keys(id bigint, name text, selection text) -> boolean",
+                        "Fails the transaction if an undo [cannot pair](undo.md#changed-keys) the rows of a table.",
+                        a -> {
+                            services(a).catalog().checkUndoKeys(a.integer(0), a.text(1), a.text(2), a.context());
+                            return true;
+                        })
+                .volatileResult();
+        d.scalar(
                         "tarn_undo_verify(id bigint) -> boolean",
                         "Fails unless the definitions that a migration changed have their earlier form.",
                         a -> {
