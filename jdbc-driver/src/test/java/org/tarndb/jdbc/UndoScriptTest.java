@@ -94,6 +94,10 @@ class UndoScriptTest {
         }
     }
 
+    private static String withoutStart(String script) {
+        return script.replaceFirst("SELECT tarn_undo_start.*", "");
+    }
+
     private void assertFails(String sqlState, String text, Executable action) {
         SQLException error = assertThrows(SQLException.class, action);
         assertEquals(sqlState, error.getSQLState(), error.getMessage());
@@ -152,6 +156,8 @@ class UndoScriptTest {
             UPDATE t SET c = 0 | UPDATE t SET id = id - 1 WHERE id < 3 | 55000 | (1)
             CREATE UNIQUE INDEX ON t (a); UPDATE t SET c = 0 | UPDATE t SET id = 0, b = 0 WHERE id = 2 | 55000 | (0)
             CREATE TABLE u AS TABLE t | UPDATE u SET c = 0 WHERE id = 2 | 55000 | (2,a2,2.5,0)
+            CREATE TABLE u AS TABLE t | DELETE FROM u WHERE id = 2 | 55000 | (2,a2,2.5,2)
+            CREATE TABLE u (id int) | INSERT INTO u VALUES (2) | 55000 | (2)
             DELETE FROM t WHERE id > 1 | INSERT INTO t VALUES (2, 'n') | 23505 | (2)
             """)
     void rejectsAmbiguousRows(String migration, String write, String sqlState, String rows) throws SQLException {
@@ -305,13 +311,49 @@ class UndoScriptTest {
     void undoesMigrationsInReverseOrderAndOnlyOnce() throws SQLException {
         migrate("UPDATE t SET c = 0");
         String first = script();
+        migrate("ALTER TABLE t ADD d int");
+        undo("SELECT");
         migrate("UPDATE t SET c = 9, a = 'x'");
-        assertFails("55000", "later migration 2", () -> run(session, first));
+        assertFails("55000", "later migration 4", () -> run(session, first));
         run(session, "ROLLBACK");
         undo("SELECT");
         run(session, first);
         assertEquals(List.of("(1,a1,1.5,1)", "(2,a2,2.5,2)", "(3,a3,3.5,3)"), query(FIRST_ROWS));
         assertFails("55000", "already undone", () -> run(session, first));
+    }
+
+    @Test
+    void rejectsUndoThatAnotherOneHasOvertaken() throws SQLException {
+        run(writer, "CREATE TABLE u (a int); INSERT INTO u VALUES (1)");
+        migrate("DELETE FROM u");
+        String script = script();
+        int start = script.indexOf(";\n", script.indexOf("SELECT tarn_undo_start")) + 1;
+        run(session, script.substring(0, start));
+        run(writer, script);
+        assertFails("55000", "already undone", () -> run(session, script.substring(start)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            CREATE TABLE u (id int) | ALTER TABLE u ADD v int | 55000
+            ALTER TABLE t DROP b | GRANT SELECT ON t TO PUBLIC | 55000
+            TRUNCATE log; INSERT INTO log VALUES (1), (2) | DELETE FROM log WHERE a = 2 | 55000
+            ALTER TYPE e ADD VALUE 'c'; ALTER TYPE e RENAME VALUE 'a' TO 'b' | SELECT | 0A000
+            """)
+    void savedScriptFindsLaterChanges(String migration, String later, String sqlState) throws SQLException {
+        run(writer, "CREATE TYPE e AS ENUM ('a'); CREATE TABLE log (a int); INSERT INTO log VALUES (1), (1), (2)");
+        migrate(migration);
+        String script = script();
+        run(writer, later);
+        assertFails(sqlState, "cannot undo migration 1", () -> run(session, script));
+    }
+
+    @Test
+    void restoresDefaultSchema() throws SQLException {
+        migrate("DROP SCHEMA public CASCADE");
+        assertTrue(script().contains("-- That migration starts with: DROP SCHEMA public CASCADE"));
+        run(session, script());
+        assertEquals(List.of("1200"), query("SELECT count(*) FROM t"));
     }
 
     @Test
@@ -370,7 +412,8 @@ class UndoScriptTest {
         run(writer, """
                 CREATE FUNCTION count_up() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.c := OLD.c + 100; RETURN NEW; END';
                 CREATE TRIGGER count_up BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION count_up()""");
-        assertFails("0A000", "table \"t\"", () -> run(session, script)); // It would leave the new trigger disabled.
+        // It would leave the new trigger disabled.
+        assertFails("0A000", "table \"t\"", () -> run(session, withoutStart(script)));
         run(session, "ROLLBACK");
         migrate("UPDATE t SET a = 'x'");
         undo("UPDATE t SET b = 0 WHERE id = 1");
@@ -383,9 +426,9 @@ class UndoScriptTest {
         migrate("ALTER TABLE t DROP b");
         migrate("ALTER TABLE t ADD d int");
         String script = query("SELECT tarn_undo(1)").get(0);
-        assertFails("55000", "a later migration has changed table \"t\"", () -> run(session, script));
+        assertFails("55000", "table \"t\" have changed since", () -> run(session, script));
         run(session, "ROLLBACK");
-        run(session, script.replaceFirst("(?s)DO \\$\\$.*?\\$\\$;", ""));
+        run(session, withoutStart(script));
         assertEquals(List.of("(1,a1,1.5,1,)"), query("SELECT t::text FROM t WHERE id = 1"));
         assertFails("42704", "migration 9", () -> query("SELECT tarn_undo(9)"));
     }

@@ -25,9 +25,11 @@ public final class UndoCommand extends BaseCommand {
     private static final String HISTORY = """
             SELECT id, to_char(started, 'YYYY-MM-DD HH24:MI:SS') AS started, user_name AS "user", outcome,
                 to_char(restore_point_until, 'YYYY-MM-DD HH24:MI') AS undo_until,
-                (SELECT left(regexp_replace(string_agg(sql, '; ' ORDER BY n), '\\s+', ' ', 'g'), 60)
-                    FROM unnest(statements) WITH ORDINALITY s (sql, n)
-                    WHERE sql !~* '^(BEGIN|SET|COMMIT)\\M') AS statements
+                coalesce('undo of ' || substring(array_to_string(statements, E'\\n'), '(?n)^SELECT tarn_undo_start\\((\\d+),'),
+                    (SELECT left(regexp_replace(string_agg(sql, '; ' ORDER BY n), '\\s+', ' ', 'g'), 60)
+                    FROM unnest(statements) WITH ORDINALITY s (text, n),
+                        LATERAL (SELECT btrim(regexp_replace(text, '^\\s*--.*\\n', '', 'gn')) AS sql) plain
+                    WHERE sql !~* '^(BEGIN|START|SET|RESET|SHOW|SELECT|COMMIT)\\M')) AS statements
             FROM information_schema.tarn_migrations ORDER BY id""";
 
     private final StandardStreams streams;

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
@@ -30,8 +31,8 @@ public interface SessionCatalog {
     /** Throws FEATURE_NOT_SUPPORTED unless the transaction has restored the definitions that a migration changed. */
     void verifyUndo(long migrationId);
 
-    /** Throws, now or at the transaction's commit, if a later migration has affected the tables of a migration. */
-    void startUndo(long migrationId, EvaluationContext context);
+    /** Throws if some objects have been altered since a migration, or, until the commit, a later one writes its tables. */
+    void startUndo(long migrationId, List<String> objects, EvaluationContext context);
 
     /** Throws, now or at the transaction's commit, if an undo cannot pair some rows of a table by their keys. */
     void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context);

@@ -90,12 +90,13 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     }
 
     @Override
-    public void startUndo(long migrationId, EvaluationContext context) {
+    public void startUndo(long migrationId, List<String> objects, EvaluationContext context) {
         UndoneMigration undone = UndoneMigration.find(engine.database(), migrationId);
         checkUntilCommit(
                 List.of(migrationId),
                 (version, cancellation) -> undone.requireLast(engine.database(), version.catalog()),
                 context);
+        undone.requireUnaltered(objects, transaction.views().sharedCatalog(), this);
     }
 
     @Override

@@ -48,15 +48,6 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         return "NOT EXISTS (SELECT FROM " + item + " WHERE " + condition + ")";
     }
 
-    void ofNewTable(TableDef table) {
-        add(
-                table,
-                current(table),
-                notExists(migration.afterItem(table.id()), isUnwritten(table)),
-                table.describe() + " would be dropped, but has been written since",
-                "To discard these rows, delete the next statement.");
-    }
-
     /** Checks a column for values that are neither those of the migration nor, in a new row, its constant default. */
     void ofNewColumn(TableDef table, int ordinal) {
         ColumnDef column = table.columns().get(ordinal);
@@ -87,7 +78,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                 from,
                 condition,
                 describe(table, column) + " would be dropped, but has been written since",
-                "To discard these values, delete the next statement.");
+                "To discard these values, delete the next statement. To keep the column, also rename it instead of dropping it.");
     }
 
     private static ColumnDef withOwnDefault(ColumnDef column) {
@@ -132,13 +123,14 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         }
     }
 
-    /** Checks that no change of a key has separated the versions of a row. */
     void ofKeys(TableDef table, KeyCheck.Scope scope) {
         script.add(
                 "Fails if " + KeyCheck.problem(table, scope) + ". "
-                        + (scope == KeyCheck.Scope.DAMAGED
-                                ? "Give them their earlier keys, or delete the next statement to treat them as new rows."
-                                : "To pair the rows by their keys anyway, delete the next statement."),
+                        + switch (scope) {
+                            case DAMAGED -> "Give them their earlier keys, or delete the next statement to treat them as new rows.";
+                            case NEW -> "To discard the writes, delete the next statement. To keep the table, also rename it instead of dropping it.";
+                            default -> "To pair the rows by their keys anyway, delete the next statement.";
+                        },
                 "SELECT tarn_undo_check_keys(" + migration.entry().id() + ", " + quoteLiteral(DdlGenerator.name(table))
                         + ", '" + scope.name().toLowerCase(Locale.ROOT) + "')");
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import java.util.function.BiConsumer;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
@@ -24,7 +25,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
 /**
- * The check that an undo may pair the versions of a table's rows by their keys. It looks for rows that are gone, which
+ * The check that an undo may pair the versions of a table's rows by their keys, or may drop a new table. It looks for rows that are gone, which
  * no stage can do. Each call reads only the rows that have been written since the previous one. Not thread-safe.
  */
 public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation> {
@@ -37,7 +38,9 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         /** Rejects any later write to a row that the migration has inserted or changed. */
         WRITTEN,
         /** Rejects any later write to a row of the migration's result. */
-        ALL
+        ALL,
+        /** Rejects any later write to a table that the migration has created. */
+        NEW
     }
 
     /** The limit for the hashes of deleted rows on the heap. */
@@ -48,7 +51,22 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
      *
      * @param traits the sets of columns by which a row is recognized under another key: all others, and each unique key
      */
-    private record Leaf(StoredRows before, StoredRows after, List<List<Integer>> traits) {}
+    private record Leaf(@Nullable StoredRows before, StoredRows after, List<List<Integer>> traits) {
+        Change changeOf(byte[] key, byte[] migrated) {
+            byte[] old = before == null ? null : before.get(key);
+            if (before == null || old == null) {
+                return Change.INSERTED;
+            }
+            return differ(before, old, after, migrated) ? Change.CHANGED : Change.NONE;
+        }
+    }
+
+    /** What the migration has done to a row. */
+    private enum Change {
+        NONE,
+        INSERTED,
+        CHANGED
+    }
 
     private final UndoneMigration migration;
     private final TableDef root;
@@ -94,7 +112,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         for (TableDef table : after.withPartitions(root)) {
             StoredRows old = migration.rows(table.id(), false);
             StoredRows migrated = migration.rows(table.id(), true);
-            if (old != null && migrated != null && !table.isPartitioned()) {
+            if (migrated != null && !table.isPartitioned()) {
                 leaves.add(new Leaf(
                         old,
                         migrated,
@@ -128,9 +146,11 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     }
 
     static String problem(TableDef table, Scope scope) {
-        return scope == Scope.DAMAGED
-                ? "rows of " + table.describe() + " seem to have got another key since, so their values would not return"
-                : "the keys of " + table.describe() + " may have been changed, and such rows have been written since";
+        return switch (scope) {
+            case DAMAGED -> "rows of " + table.describe() + " seem to have got another key since, so their values would not return";
+            case NEW -> table.describe() + " would be dropped, but has been written since";
+            default -> "the keys of " + table.describe() + " may have been changed, and such rows have been written since";
+        };
     }
 
     /** A row that differs between two calls. {@code last} and {@code now} have its two versions. */
@@ -159,13 +179,23 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             StoredRows after = write.leaf.after;
             byte[] migrated = after.get(write.change.key());
             byte[] row = write.change.after();
-            if (migrated != null && (row == null || differ(after, migrated, write.now, row))) {
-                byte[] old = scope == Scope.ALL ? null : write.leaf.before.get(write.change.key());
-                if (old == null || (scope == Scope.WRITTEN && differ(write.leaf.before, old, after, migrated))) {
-                    rows.add(after.describe(migrated));
+            if (migrated == null) {
+                if (scope == Scope.NEW && row != null) {
+                    rows.add(write.now.describe(row));
                 }
+            } else if ((row == null || differ(after, migrated, write.now, row))
+                    && isChecked(write.leaf.changeOf(write.change.key(), migrated))) {
+                rows.add(row == null ? after.describe(migrated) : write.now.describe(row));
             }
         });
+    }
+
+    private boolean isChecked(Change change) {
+        return switch (scope) {
+            case INSERTED -> change == Change.INSERTED;
+            case WRITTEN -> change != Change.NONE;
+            default -> true;
+        };
     }
 
     /** Returns whether a later version of a row has changed or dropped a value. */
@@ -184,8 +214,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         List<String> found = collect(interval, (write, rows) -> {
             Leaf leaf = write.leaf;
             byte[] migrated = write.change.after() == null ? leaf.after.get(write.change.key()) : null;
-            byte[] old = migrated == null ? null : leaf.before.get(write.change.key());
-            if (migrated != null && old != null && differ(leaf.before, old, leaf.after, migrated)) {
+            if (migrated != null && leaf.changeOf(write.change.key(), migrated) == Change.CHANGED) {
                 deleted.addAll(hashes(leaf, leaf.after, migrated));
             }
             if (deleted.size() >= BATCH_HASHES) {

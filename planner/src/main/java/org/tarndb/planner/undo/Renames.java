@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.Catalog;
@@ -160,6 +161,14 @@ final class Renames {
                 catalog = catalog.withObject(new TypeDef(enumOf(old).withRenamedLabel(current.apply(key), label)));
             });
         }
+    }
+
+    /** Returns whether the values that two versions of an enum share have the same labels. */
+    static boolean keepsLabels(EnumDef old, EnumDef migrated) {
+        return IntStream.range(0, old.keys().size()).allMatch(i -> {
+            int position = migrated.keys().indexOf(old.keys().get(i));
+            return position < 0 || migrated.labels().get(position).equals(old.labels().get(i));
+        });
     }
 
     private EnumDef enumOf(EnumDef old) {

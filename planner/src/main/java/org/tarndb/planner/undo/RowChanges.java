@@ -116,7 +116,7 @@ final class RowChanges {
                 Object first = old.value(from, pair.beforeOrdinal);
                 Object second = migrated.value(to, pair.afterOrdinal);
                 differs[i] = differs[i] || !isSame(pair, first, second);
-                balances[i] += differs[i] ? hash(first) - hash(second) : 0;
+                balances[i] += differs[i] ? hash(pair.before, first) - hash(pair.after, second) : 0;
             }
         }
         List<Integer> unchanged = new ArrayList<>();
@@ -133,8 +133,8 @@ final class RowChanges {
                 sample, key -> seen.add(old.hash(Objects.requireNonNull(old.get(key)), before, unchanged)));
     }
 
-    private static long hash(@Nullable Object value) {
-        return StoredRows.mix(value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value));
+    private static long hash(ColumnDef column, @Nullable Object value) {
+        return value == null ? 1 : StoredRows.mix(column.type().format(value, ZoneOffset.UTC).hashCode());
     }
 
     private static boolean isSame(Pair pair, @Nullable Object old, @Nullable Object migrated) {

@@ -65,6 +65,12 @@ record StoredRows(TableDef table, TableVersion data) {
             String text = text(row, ordinal);
             return text == null ? "" : text;
         }));
-        return "(" + values.codePoints().limit(200).collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append) + ")";
+        return "(" + abbreviate(values, 200) + ")";
+    }
+
+    static String abbreviate(String text, int length) {
+        return text.codePointCount(0, text.length()) <= length
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, length)) + "...";
     }
 }

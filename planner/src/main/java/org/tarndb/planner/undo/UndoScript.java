@@ -35,6 +35,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -217,8 +218,9 @@ public final class UndoScript {
 
     private String write() {
         long id = migration.entry().id();
-        script.add(
-                "Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.", "BEGIN");
+        script.comment("Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.");
+        migration.summary(user).ifPresent(summary -> script.comment("That migration starts with: " + summary));
+        script.add("BEGIN");
         script.add("SET LOCAL online_ddl = prefer");
         script.add("SET LOCAL online_dml = on");
         script.add("SET LOCAL extra_float_digits = 1"); // Values are compared and converted as text.
@@ -247,10 +249,6 @@ public final class UndoScript {
             script.comment("Triggers do not fire for this transaction's writes. They keep firing for all others.");
             withRows.forEach(table -> script.alter(table, "DISABLE TRIGGER USER"));
         }
-        script.add(
-                "Fails if a later migration has affected the same tables. Undo that one first, or delete the next"
-                        + " statement to treat its changes as later writes.",
-                UndoneMigration.startStatement(id));
         Predicate<ObjectAddress> isForeignKey = address -> address.kind() == ObjectKind.CONSTRAINT
                 && after.object(address.id()) instanceof TableDef table
                 && table.foreignKey(address.part()) != null
@@ -270,7 +268,7 @@ public final class UndoScript {
             if (tables.containsKey(table.id())) {
                 tables.get(table.id()).addChecks(conflicts, merge);
             } else {
-                conflicts.ofNewTable(table);
+                conflicts.ofKeys(table, KeyCheck.Scope.NEW);
             }
         }
         script.addBreak();
@@ -298,27 +296,25 @@ public final class UndoScript {
         return script.toString();
     }
 
-    /** Adds statements that fail for what is known to be ambiguous. Returns false if the definitions have changed since. */
+    /** Adds statements that fail for what is ambiguous. Returns false if the definitions have changed since. */
     private boolean addRefusals() {
-        Map<String, Set<String>> migrated = UndoneMigration.dump(after, session);
-        Map<String, Set<String>> current = UndoneMigration.dump(user.catalog(), session);
-        Set<String> changed = new TreeSet<>();
-        for (long id : affected) {
-            for (Catalog catalog : List.of(before, after)) {
-                Stream.ofNullable(catalog.object(id))
-                        .filter(object ->
-                                !Objects.equals(migrated.get(object.describe()), current.get(object.describe()))
-                                        || (object instanceof TableDef
-                                                && after.object(id) != null
-                                                && user.catalog().object(id) == null))
-                        .forEach(object -> changed.add(object.describe()));
-            }
+        Set<String> objects = new TreeSet<>();
+        for (Catalog catalog : List.of(before, after)) {
+            affected.forEach(id -> Stream.ofNullable(catalog.object(id)).forEach(object -> objects.add(object.describe())));
         }
-        if (!changed.isEmpty()) {
-            refuse(
-                    "Undo the later migration first, or adapt this script to it and delete the next statement.",
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "a later migration has changed " + String.join(", ", changed));
+        script.add(
+                "Fails if these objects have been altered since, or a later migration has written the same tables."
+                        + " Reverse that first, or adapt this script to it and delete the next statement.",
+                UndoneMigration.startCall(migration.entry().id()) + " ARRAY["
+                        + String.join(", ", objects.stream().map(object -> quoteLiteral(object)).toList()) + "]::text[])");
+        for (TypeDef type : after.objects(TypeDef.class)) {
+            if (before.object(type.id()) instanceof TypeDef old
+                    && !isKept(type.id())
+                    && !Renames.keepsLabels(old.definition(), type.definition())) {
+                refuse(
+                        "Add the statements that give the labels their earlier names, and delete the next statement.",
+                        "it has both added and renamed labels of " + type.describe());
+            }
         }
         boolean hasLargeObjects = migration.point().tableIds().stream()
                 .flatMap(id -> Stream.ofNullable(after.object(id)))
@@ -326,19 +322,18 @@ public final class UndoScript {
         if (hasLargeObjects || !DdlScript.ofSettings(before).equals(DdlScript.ofSettings(renames.catalog()))) {
             refuse(
                     "Add the statements that reverse those changes, if any are needed, and delete the next statement.",
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
                     "it has changed "
                             + (hasLargeObjects
                                     ? "large objects"
                                     : "a role, a publication, default privileges or a setting of the database"));
         }
-        return changed.isEmpty();
+        return migration.altered(objects, user.catalog(), session).isEmpty();
     }
 
-    private void refuse(String remedy, ErrorCode code, String problem) {
+    private void refuse(String remedy, String problem) {
         script.add(
                 remedy,
-                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + code.sqlState() + "',\n    MESSAGE = "
+                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + ErrorCode.FEATURE_NOT_SUPPORTED.sqlState() + "',\n    MESSAGE = "
                         + quoteLiteral(migration.refusal(problem)) + "; END"));
     }
 
@@ -446,6 +441,10 @@ public final class UndoScript {
                 script.add(new DdlGenerator(renames.catalog(), session)
                         .comment(definition.subject(), isInitial ? Catalog.DEFAULT_SCHEMA_COMMENT : null));
             }
+        }
+        ObjectAddress defaultSchema = ObjectAddress.schema(Catalog.DEFAULT_SCHEMA);
+        if (!after.contains(defaultSchema) && Catalog.DEFAULT_SCHEMA_COMMENT.equals(before.comment(defaultSchema))) {
+            script.add(earlierDdl.comment(defaultSchema, Catalog.DEFAULT_SCHEMA_COMMENT)); // A dump omits it.
         }
         addMissing(definition -> definition.kind() != Kind.ACCESS);
         restoreAccess(access);

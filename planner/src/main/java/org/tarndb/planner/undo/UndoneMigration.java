@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.command.ddl.DdlGenerator;
@@ -40,6 +43,10 @@ import org.tarndb.txn.ddl.MigrationEntry;
 public record UndoneMigration(MigrationEntry entry, RestorePoint point, DatabaseVersion version) {
     private static final Set<String> TOOL_TABLES =
             Set.of("flyway_schema_history", "databasechangelog", "databasechangeloglock");
+
+    private static final Pattern NO_CHANGE =
+            Pattern.compile("(BEGIN|START|SET|RESET|SHOW|SELECT|COMMIT)\\b", Pattern.CASE_INSENSITIVE);
+    private static final Pattern START_CALL = Pattern.compile("(?m)^SELECT tarn_undo_start\\((\\d{1,18}),");
 
     /** Returns a migration, or the last committed one for null. Throws unless it has a restore point. */
     public static UndoneMigration find(Database database, @Nullable Long id) {
@@ -135,9 +142,45 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return entry.sequences().get(sequence.id());
     }
 
-    /** Returns the statement that starts the undo, by which {@link #requireLast} also recognizes it in the history. */
-    static String startStatement(long id) {
-        return "SELECT tarn_undo_start(" + id + ")";
+    /** Returns the start of the migration's first statement that changes something, if the user may see it. */
+    Optional<String> summary(Authorizer user) {
+        return entry.origin().statements().stream()
+                .filter(sql -> user.isAdministrator() || user.inherits(entry.origin().userId()))
+                .map(sql -> sql.replaceAll("(?m)^\\s*--.*", "").replaceAll("\\s+", " ").strip())
+                .filter(sql -> !NO_CHANGE.matcher(sql).lookingAt())
+                .map(sql -> StoredRows.abbreviate(sql, 70))
+                .findFirst();
+    }
+
+    /** Returns the beginning of the statement that starts an undo, by which the history also identifies it. */
+    static String startCall(long id) {
+        return "SELECT tarn_undo_start(" + id + ",";
+    }
+
+    /** Returns those of some objects, given by their {@linkplain #label labels}, that have been altered since. */
+    List<String> altered(Collection<String> objects, Catalog current, SessionCatalog session) {
+        Map<String, Set<String>> migrated = dump(after(), session);
+        Map<String, Set<String>> now = dump(current, session);
+        Set<String> replaced = after().tables().stream()
+                .filter(table -> current.object(table.id()) == null)
+                .map(TableDef::describe)
+                .collect(Collectors.toSet());
+        return objects.stream()
+                .filter(object -> replaced.contains(object) || !Objects.equals(migrated.get(object), now.get(object)))
+                .toList();
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE if any of some objects has been altered since. */
+    public void requireUnaltered(List<String> objects, Catalog current, SessionCatalog session) {
+        requireUnaltered(altered(objects, current, session));
+    }
+
+    private void requireUnaltered(List<String> altered) {
+        if (!altered.isEmpty()) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    refusal("the definition or the privileges of " + String.join(", ", altered) + " have changed since"));
+        }
     }
 
     /** Throws OBJECT_NOT_IN_STATE if a later migration has affected the same tables, and is not undone. */
@@ -158,28 +201,23 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     }
 
     private void requireKnown(TableDef table, boolean isKnown) {
-        if (!isKnown) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE, refusal("a later migration has changed " + table.describe()));
-        }
+        requireUnaltered(isKnown ? List.of() : List.of(table.describe()));
     }
 
     private void requireNoLaterWrites(Database database, Catalog current) {
-        List<RestorePoint> later = current.restorePoints().stream()
-                .filter(other -> other.csn() > point.csn() && Lists.anyMatch(other.tableIds(), this::affects))
-                .sorted(Comparator.comparingLong(RestorePoint::csn))
-                .toList();
         Deque<RestorePoint> inEffect = new ArrayDeque<>();
-        for (RestorePoint other : later) {
-            RestorePoint last = inEffect.peek();
+        for (RestorePoint other : current.restorePoints()) {
+            List<Long> shared = Lists.filter(other.tableIds(), this::affects);
+            if (other.csn() <= point.csn() || shared.isEmpty()) {
+                continue;
+            }
+            long undoneId = undoneBy(database, other.migrationId());
             // A row that an undo has inserted again has another hidden ID.
-            if (last != null
-                    && isUndo(database, other.migrationId(), last.migrationId())
-                    && Lists.allMatch(
-                            Lists.filter(last.tableIds(), this::affects),
-                            id -> current.table(id) == null || current.requireTable(id).hasPrimaryKey())) {
+            boolean keepsKeys = Lists.allMatch(
+                    shared, id -> current.table(id) == null || current.requireTable(id).hasPrimaryKey());
+            if (!inEffect.isEmpty() && inEffect.peek().migrationId() == undoneId && keepsKeys) {
                 inEffect.pop();
-            } else {
+            } else if (!isWithoutRows(current, undoneId)) {
                 inEffect.push(other);
             }
         }
@@ -187,7 +225,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     refusal(
-                            isUndo(database, inEffect.getLast().migrationId(), entry.id())
+                            undoneBy(database, inEffect.getLast().migrationId()) == entry.id()
                                     ? "migration " + inEffect.getLast().migrationId() + " has already undone it"
                                     : "the later migration " + inEffect.getFirst().migrationId()
                                             + " has changed the same tables"));
@@ -200,11 +238,23 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                         || !Objects.equals(before().table(tableId), after().table(tableId)));
     }
 
-    private static boolean isUndo(Database database, long id, long undoneId) {
+    /** Returns whether a later migration has only altered these tables, so that its undo has changed no value. */
+    private boolean isWithoutRows(Catalog current, long id) {
+        return current.restorePoints().stream()
+                .anyMatch(other -> other.migrationId() == id
+                        && other.csn() > point.csn()
+                        && Lists.noneMatch(other.tableIds(), this::affects));
+    }
+
+    /** Returns the ID of the migration that a migration has undone, or 0. */
+    private static long undoneBy(Database database, long id) {
         return database.migrations().entries().stream()
                 .filter(other -> other.id() == id)
                 .flatMap(other -> other.origin().statements().stream())
-                .anyMatch(sql -> sql.contains(startStatement(undoneId)));
+                .flatMap(sql -> START_CALL.matcher(sql).results())
+                .mapToLong(call -> Long.parseLong(call.group(1)))
+                .findFirst()
+                .orElse(0);
     }
 
     /**

@@ -2,7 +2,7 @@ package org.tarndb.planner.function.builtin;
 
 import static org.tarndb.planner.function.builtin.SystemFunctions.services;
 
-import java.util.stream.Collectors;
+import java.util.List;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
@@ -27,10 +27,10 @@ final class UndoFunctions implements FunctionLibrary {
                 .neverNull()
                 .stable();
         d.scalar(
-                        "tarn_undo_start(id bigint) -> boolean",
-                        "Fails the transaction if a later migration has affected the tables of a migration.",
+                        "tarn_undo_start(id bigint, objects text[]) -> boolean",
+                        "Fails the transaction if the objects of a migration have been altered or migrated since.",
                         a -> {
-                            services(a).catalog().startUndo(a.integer(0), a.context());
+                            services(a).catalog().startUndo(a.integer(0), texts(a, 1), a.context());
                             return true;
                         })
                 .volatileResult();
@@ -66,8 +66,10 @@ final class UndoFunctions implements FunctionLibrary {
         TarnException error = new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, a.isNull(0) ? "conflict" : a.text(0));
         throw a.isNull(1)
                 ? error
-                : error.withDetail(SqlType.elements(a.value(1)).stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(", ", "The rows include ", ".")));
+                : error.withDetail("The rows include " + String.join(", ", texts(a, 1)) + ".");
+    }
+
+    private static List<String> texts(Arguments a, int position) {
+        return SqlType.elements(a.value(position)).stream().map(String::valueOf).toList();
     }
 }
