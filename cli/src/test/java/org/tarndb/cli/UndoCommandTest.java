@@ -60,6 +60,9 @@ class UndoCommandTest {
                 "The undo is committed.\n",
                 assertUndo(0, "COMMIT;", database(), id, "--apply").err());
         assertEquals("id,a,b\n1,1,one\n2,2,two\na\n", sql("TABLE t; TABLE later"));
+        assertUndo(0, "undo of " + id, database(), "--list");
+        sql("SET online_ddl = require; BEGIN; SELECT 1; -- Why\nALTER TABLE t DROP a; COMMIT");
+        assertUndo(0, "| ALTER TABLE t DROP a", database(), "--list");
     }
 
     @Test

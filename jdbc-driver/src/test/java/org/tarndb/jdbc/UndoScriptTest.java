@@ -289,6 +289,16 @@ class UndoScriptTest {
     }
 
     @Test
+    void omitsOrphansAfterEdit() throws SQLException {
+        run(writer, "CREATE TABLE u (id int REFERENCES t ON DELETE CASCADE); INSERT INTO u VALUES (1), (2)");
+        migrate("DELETE FROM u");
+        run(writer, "DELETE FROM t WHERE id = 1");
+        assertTrue(script().contains("parent"));
+        run(session, script().replaceFirst("INSERT INTO[^;]*", "$0 AND EXISTS (SELECT FROM t WHERE id = b.id)"));
+        assertEquals(List.of("2"), query("TABLE u"));
+    }
+
+    @Test
     void neverCascadesFromPartition() throws SQLException {
         run(writer, """
                 CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p DEFAULT;

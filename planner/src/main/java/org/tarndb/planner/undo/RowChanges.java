@@ -98,6 +98,7 @@ final class RowChanges {
         // Equal keys can differ too, as in their case or scale.
         List<Pair> values = Lists.filter(
                 pairs, pair -> !before.primaryKey().contains(pair.beforeOrdinal) || !Values.isExact(pair.after.type()));
+        boolean hasSameLayout = before.layout().schemaId() == after.layout().schemaId();
         boolean[] differs = new boolean[values.size()];
         long[] balances = new long[values.size()];
         List<byte[]> sample = new ArrayList<>();
@@ -113,10 +114,12 @@ final class RowChanges {
             }
             for (int i = 0; from != null && to != null && i < differs.length; i++) {
                 Pair pair = values.get(i);
-                Object first = old.value(from, pair.beforeOrdinal);
-                Object second = migrated.value(to, pair.afterOrdinal);
-                differs[i] = differs[i] || !isSame(pair, first, second);
-                balances[i] += differs[i] ? hash(pair.before, first) - hash(pair.after, second) : 0;
+                if (!(hasSameLayout && before.layout().sameValue(from, to, pair.beforeOrdinal))) {
+                    Object first = old.value(from, pair.beforeOrdinal);
+                    Object second = migrated.value(to, pair.afterOrdinal);
+                    differs[i] = differs[i] || !isSame(pair, first, second);
+                    balances[i] += differs[i] ? hash(pair.before, first) - hash(pair.after, second) : 0;
+                }
             }
         }
         List<Integer> unchanged = new ArrayList<>();

@@ -103,8 +103,16 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
                 migration.afterItem(rows.after.id()),
                 rows.isReplaced ? "" : sameKey("a", rows.after, "b", rows.before));
         script.add(
-                "Restores the deleted rows. Fails if a newer row has the same key; to keep that one, add ON CONFLICT DO NOTHING.",
+                "Restores the deleted rows. Fails if a newer row has the same key; to keep that one, add ON CONFLICT DO NOTHING."
+                        + orphanRemedy(rows.before),
                 insert(rows.before) + (rows.isReplaced ? "" : "\n    WHERE " + remains));
+    }
+
+    static String orphanRemedy(TableDef table) {
+        return table.foreignKeys().isEmpty()
+                ? ""
+                : " A row whose parent has been deleted since fails its foreign key; to omit such rows, add an EXISTS"
+                        + " condition for the parent of b.";
     }
 
     /** Returns the statement that copies all earlier rows of a table. */

@@ -405,9 +405,9 @@ public final class UndoScript {
     }
 
     private void restoreObjects(List<TableDef> withRows) {
-        List<Definition> access = Lists.filter(
+        List<Definition> access = new ArrayList<>(Lists.filter(
                 Lists.concat(surplus, List.copyOf(missing)),
-                definition -> definition.kind() == Kind.ACCESS || definition.kind() == Kind.CREATE);
+                definition -> definition.kind() == Kind.ACCESS || definition.kind() == Kind.CREATE));
         for (Definition definition : DdlScript.definitions(earlierDdl, object -> after.object(object.id()) != null)) {
             TableUndo table = tables.get(definition.subject().id());
             if (definition.kind() != Kind.CREATE) {
@@ -443,8 +443,10 @@ public final class UndoScript {
             }
         }
         ObjectAddress defaultSchema = ObjectAddress.schema(Catalog.DEFAULT_SCHEMA);
-        if (!after.contains(defaultSchema) && Catalog.DEFAULT_SCHEMA_COMMENT.equals(before.comment(defaultSchema))) {
-            script.add(earlierDdl.comment(defaultSchema, Catalog.DEFAULT_SCHEMA_COMMENT)); // A dump omits it.
+        if (before.contains(defaultSchema) && !after.contains(defaultSchema)) {
+            // A dump omits its initial comment and privileges.
+            script.add(earlierDdl.comment(defaultSchema, before.comment(defaultSchema)));
+            access.add(new Definition(defaultSchema, Kind.ACCESS, ""));
         }
         addMissing(definition -> definition.kind() != Kind.ACCESS);
         restoreAccess(access);
@@ -496,7 +498,8 @@ public final class UndoScript {
             SchemaObject object = before.object(subject.id());
             boolean exists = isKept(subject.id());
             if (definition.kind() == Kind.ROWS) {
-                script.add("Restores the rows of a dropped table.", merge.insert(before.requireTable(subject.id())));
+                TableDef table = before.requireTable(subject.id());
+                script.add("Restores the rows of a dropped table." + RowMerge.orphanRemedy(table), merge.insert(table));
             } else if (definition.kind() == Kind.CREATE && exists) {
                 if (subject.kind().isRoutine()) {
                     script.add(definition.sql().replaceFirst("CREATE ", "CREATE OR REPLACE "));
@@ -579,7 +582,7 @@ public final class UndoScript {
                     after.access()
                             .columnsWithAcl(address.id())
                             .forEach(column -> current.add(after.access().acl(column)));
-                } else if (!defaults.isEmpty()) {
+                } else if (!defaults.isEmpty() || address.equals(ObjectAddress.schema(Catalog.DEFAULT_SCHEMA))) {
                     current.add(Acl.initial(address.kind()));
                 }
                 AccessScript.replacing(before, address, current.isEmpty() ? null : current)

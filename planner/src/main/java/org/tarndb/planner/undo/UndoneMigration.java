@@ -271,18 +271,20 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         Map<String, Set<String>> result = dump(session.catalog(), session);
         Set<String> actual = statements(result);
         before.forEach((object, statements) -> statements.forEach(sql ->
-                requireRestored(object, actual.contains(sql) || (migrated.contains(sql) && !current.contains(sql)))));
+                requireRestored(object, "It lacks: " + sql, actual.contains(sql) || (migrated.contains(sql) && !current.contains(sql)))));
         result.forEach((object, statements) -> statements.forEach(sql -> requireRestored(
                 object,
+                "It leaves: " + sql,
                 earlier.contains(sql)
                         || !(migrated.contains(sql) || (before.containsKey(object) && !current.contains(sql))))));
     }
 
-    private void requireRestored(String object, boolean isRestored) {
+    private void requireRestored(String object, String detail, boolean isRestored) {
         if (!isRestored) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "the undo of migration " + entry.id() + " does not restore the definition of " + object)
+                    .withDetail(detail)
                     .withHint("Add the missing statements to the script, or remove the call of tarn_undo_verify.");
         }
     }

@@ -198,6 +198,9 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         Batch match() {
             int capacity = Math.min(space(), remainingRows());
             LookupBatch matches = new LookupBatch(lookup, context, capacity);
+            if (plan.right instanceof AsOf) { // It is usually joined to the current rows, in key order.
+                matches.expectAscendingKeys();
+            }
             while (size < capacity && !matches.isFull() && nextRow()) {
                 context.cancellation().throwIfCancelled();
                 if (matches.find(size) || plan.kind.emitsUnmatchedLeft()) {

@@ -2,6 +2,9 @@ package org.tarndb.planner.exec.scan;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.view.RowCursor;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.vector.Batch;
@@ -10,6 +13,8 @@ import org.tarndb.txn.view.TableView;
 
 /** The rows that several runs of a {@link KeyLookup} find. They are decoded together. Not thread-safe. */
 public final class LookupBatch {
+    private static final int MAX_SCANNED = 8;
+
     private final KeyLookup lookup;
     private final ExecutionContext context;
     private final TableView view;
@@ -22,6 +27,9 @@ public final class LookupBatch {
 
     /** The positions that have an encoded row. */
     private final int[] found;
+
+    private boolean scans;
+    private @Nullable RowCursor cursor;
 
     private int foundCount;
     private int searches;
@@ -46,7 +54,7 @@ public final class LookupBatch {
      */
     public boolean find(int position) {
         byte[] key = lookup.encodeKey(context);
-        byte[] row = key == null ? null : view.get(key);
+        byte[] row = key == null ? null : get(key);
         searches++;
         if (key == null || row == null) {
             return false;
@@ -56,6 +64,29 @@ public final class LookupBatch {
         found[foundCount++] = position;
         bytes += row.length + (decoder.readsLargeValues() ? decoder.largeValueBytes(row) : 0);
         return true;
+    }
+
+    /** Makes the batch scan instead of searching, for as long as the keys ascend in small steps. */
+    public void expectAscendingKeys() {
+        scans = true;
+    }
+
+    private byte @Nullable [] get(byte[] key) {
+        RowCursor open = cursor;
+        if (scans && open == null) {
+            open = view.scan(new KeyRange(key, true, null, true), false);
+            cursor = open;
+        }
+        for (int steps = 0; scans && open != null && steps < MAX_SCANNED && open.next(); steps++) {
+            int order = Arrays.compareUnsigned(open.key(), key);
+            if (order == 0) {
+                return open.row();
+            } else if (order > 0) {
+                break;
+            }
+        }
+        scans = false;
+        return view.get(key);
     }
 
     public boolean isFull() {
