@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Cast;
@@ -24,10 +25,8 @@ import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
-import org.tarndb.planner.undo.UndoScript;
 import org.tarndb.planner.undo.KeyCheck;
-import java.util.function.BiConsumer;
-import org.tarndb.storage.error.Cancellation;
+import org.tarndb.planner.undo.UndoScript;
 import org.tarndb.planner.undo.UndoneMigration;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -35,6 +34,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -109,7 +109,8 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
         }
     }
 
-    private void checkUntilCommit(Object key, BiConsumer<DatabaseVersion, Cancellation> check, EvaluationContext context) {
+    private void checkUntilCommit(
+            Object key, BiConsumer<DatabaseVersion, Cancellation> check, EvaluationContext context) {
         check.accept(engine.database().confirmedVersion(), context.cancellation());
         SessionMigration migration = transaction.migration();
         if (migration != null) {

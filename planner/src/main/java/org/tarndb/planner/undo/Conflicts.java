@@ -7,15 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.constraint.CheckProofs;
 import org.tarndb.planner.undo.RowChanges.Pair;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -127,8 +126,10 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         script.add(
                 "Fails if " + KeyCheck.problem(table, scope) + ". "
                         + switch (scope) {
-                            case DAMAGED -> "Give them their earlier keys, or delete the next statement to treat them as new rows.";
-                            case NEW -> "To discard the writes, delete the next statement. To keep the table, also rename it instead of dropping it.";
+                            case DAMAGED ->
+                                "Give them their earlier keys, or delete the next statement to treat them as new rows.";
+                            case NEW ->
+                                "To discard the writes, delete the next statement. To keep the table, also rename it instead of dropping it.";
                             default -> "To pair the rows by their keys anyway, delete the next statement.";
                         },
                 "SELECT tarn_undo_check_keys(" + migration.entry().id() + ", " + quoteLiteral(DdlGenerator.name(table))

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.storage.catalog.Authorizer;
@@ -103,7 +103,9 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                     .forEach(ordinal -> keys.add(table.columns().get(ordinal).name()));
         }
         List<List<Integer>> traits = new ArrayList<>();
-        traits.add(Lists.filter(storedColumns(root), ordinal -> !keys.contains(root.columns().get(ordinal).name())));
+        traits.add(Lists.filter(
+                storedColumns(root),
+                ordinal -> !keys.contains(root.columns().get(ordinal).name())));
         for (IndexDef index : root.indexes()) {
             if (index.unique() && !index.shape().isComputed()) {
                 traits.add(Lists.map(index.columns(), root::orderedColumn));
@@ -147,9 +149,11 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
 
     static String problem(TableDef table, Scope scope) {
         return switch (scope) {
-            case DAMAGED -> "rows of " + table.describe() + " seem to have got another key since, so their values would not return";
+            case DAMAGED ->
+                "rows of " + table.describe() + " seem to have got another key since, so their values would not return";
             case NEW -> table.describe() + " would be dropped, but has been written since";
-            default -> "the keys of " + table.describe() + " may have been changed, and such rows have been written since";
+            default ->
+                "the keys of " + table.describe() + " may have been changed, and such rows have been written since";
         };
     }
 
@@ -163,8 +167,10 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     private List<String> collect(Interval interval, BiConsumer<Write, List<String>> action) {
         List<String> rows = new ArrayList<>();
         for (Leaf leaf : leaves) {
-            StoredRows last = Objects.requireNonNull(interval.first.get(leaf.after.table().id()));
-            StoredRows now = Objects.requireNonNull(interval.last.get(leaf.after.table().id()));
+            StoredRows last =
+                    Objects.requireNonNull(interval.first.get(leaf.after.table().id()));
+            StoredRows now =
+                    Objects.requireNonNull(interval.last.get(leaf.after.table().id()));
             Write write = new Write(leaf, last, now, now.changesSince(last, interval.cancellation));
             while (rows.size() < Conflicts.LISTED_ROWS && write.change.next()) {
                 interval.cancellation.throwIfCancelled();

@@ -167,7 +167,8 @@ final class Renames {
     static boolean keepsLabels(EnumDef old, EnumDef migrated) {
         return IntStream.range(0, old.keys().size()).allMatch(i -> {
             int position = migrated.keys().indexOf(old.keys().get(i));
-            return position < 0 || migrated.labels().get(position).equals(old.labels().get(i));
+            return position < 0
+                    || migrated.labels().get(position).equals(old.labels().get(i));
         });
     }
 

@@ -1,18 +1,15 @@
 package org.tarndb.planner.undo;
 
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
-import org.tarndb.planner.undo.KeyCheck.Scope;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.undo.KeyCheck.Scope;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -22,7 +19,6 @@ import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.version.TableVersion;
 
 /**
  * The kinds of changes that a migration has made to the rows of a table, which determine the statements of the undo.
@@ -137,7 +133,9 @@ final class RowChanges {
     }
 
     private static long hash(ColumnDef column, @Nullable Object value) {
-        return value == null ? 1 : StoredRows.mix(column.type().format(value, ZoneOffset.UTC).hashCode());
+        return value == null
+                ? 1
+                : StoredRows.mix(column.type().format(value, ZoneOffset.UTC).hashCode());
     }
 
     private static boolean isSame(Pair pair, @Nullable Object old, @Nullable Object migrated) {
@@ -149,7 +147,10 @@ final class RowChanges {
         }
         // The script's session may have another time zone.
         return pair.before.type().dependsOnZone() == pair.after.type().dependsOnZone()
-                && pair.before.type().format(old, ZoneOffset.UTC).equals(pair.after.type().format(migrated, ZoneOffset.UTC));
+                && pair.before
+                        .type()
+                        .format(old, ZoneOffset.UTC)
+                        .equals(pair.after.type().format(migrated, ZoneOffset.UTC));
     }
 
     /** Returns a hash of all rows that does not depend on their order. */

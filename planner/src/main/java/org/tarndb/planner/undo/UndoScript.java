@@ -29,7 +29,6 @@ import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
-import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -300,13 +299,18 @@ public final class UndoScript {
     private boolean addRefusals() {
         Set<String> objects = new TreeSet<>();
         for (Catalog catalog : List.of(before, after)) {
-            affected.forEach(id -> Stream.ofNullable(catalog.object(id)).forEach(object -> objects.add(object.describe())));
+            affected.forEach(
+                    id -> Stream.ofNullable(catalog.object(id)).forEach(object -> objects.add(object.describe())));
         }
         script.add(
                 "Fails if these objects have been altered since, or a later migration has written the same tables."
                         + " Reverse that first, or adapt this script to it and delete the next statement.",
                 UndoneMigration.startCall(migration.entry().id()) + " ARRAY["
-                        + String.join(", ", objects.stream().map(object -> quoteLiteral(object)).toList()) + "]::text[])");
+                        + String.join(
+                                ", ",
+                                objects.stream()
+                                        .map(object -> quoteLiteral(object))
+                                        .toList()) + "]::text[])");
         for (TypeDef type : after.objects(TypeDef.class)) {
             if (before.object(type.id()) instanceof TypeDef old
                     && !isKept(type.id())
@@ -333,8 +337,8 @@ public final class UndoScript {
     private void refuse(String remedy, String problem) {
         script.add(
                 remedy,
-                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + ErrorCode.FEATURE_NOT_SUPPORTED.sqlState() + "',\n    MESSAGE = "
-                        + quoteLiteral(migration.refusal(problem)) + "; END"));
+                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + ErrorCode.FEATURE_NOT_SUPPORTED.sqlState()
+                        + "',\n    MESSAGE = " + quoteLiteral(migration.refusal(problem)) + "; END"));
     }
 
     /** Detaches the partitions and sequences that must not go with their new parents. */

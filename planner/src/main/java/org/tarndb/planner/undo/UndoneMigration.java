@@ -1,30 +1,29 @@
 package org.tarndb.planner.undo;
 
 import java.util.ArrayDeque;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.function.Function;
-import org.tarndb.storage.catalog.ForeignKeyReference;
-import org.tarndb.planner.collect.Lists;
-import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.RowSecurity;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.command.ddl.DdlScript;
 import org.tarndb.planner.command.ddl.Definition;
 import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -145,8 +144,11 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     /** Returns the start of the migration's first statement that changes something, if the user may see it. */
     Optional<String> summary(Authorizer user) {
         return entry.origin().statements().stream()
-                .filter(sql -> user.isAdministrator() || user.inherits(entry.origin().userId()))
-                .map(sql -> sql.replaceAll("(?m)^\\s*--.*", "").replaceAll("\\s+", " ").strip())
+                .filter(sql ->
+                        user.isAdministrator() || user.inherits(entry.origin().userId()))
+                .map(sql -> sql.replaceAll("(?m)^\\s*--.*", "")
+                        .replaceAll("\\s+", " ")
+                        .strip())
                 .filter(sql -> !NO_CHANGE.matcher(sql).lookingAt())
                 .map(sql -> StoredRows.abbreviate(sql, 70))
                 .findFirst();
@@ -179,7 +181,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         if (!altered.isEmpty()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    refusal("the definition or the privileges of " + String.join(", ", altered) + " have changed since"));
+                    refusal("the definition or the privileges of " + String.join(", ", altered)
+                            + " have changed since"));
         }
     }
 
@@ -193,9 +196,11 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 requireKnown(table, Lists.allMatch(current.withPartitions(now), part -> known.contains(part.id())));
             }
             if (now != null && point.tableIds().contains(table.id())) { // A newer foreign key could cascade.
-                Function<ForeignKeyReference, String> name = key -> key.table().id() + " " + key.key().name();
+                Function<ForeignKeyReference, String> name =
+                        key -> key.table().id() + " " + key.key().name();
                 List<String> known = Lists.map(after().referencesToRowsOf(table), name);
-                current.referencesToRowsOf(now).forEach(key -> requireKnown(key.table(), known.contains(name.apply(key))));
+                current.referencesToRowsOf(now)
+                        .forEach(key -> requireKnown(key.table(), known.contains(name.apply(key))));
             }
         }
     }
@@ -214,7 +219,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
             long undoneId = undoneBy(database, other.migrationId());
             // A row that an undo has inserted again has another hidden ID.
             boolean keepsKeys = Lists.allMatch(
-                    shared, id -> current.table(id) == null || current.requireTable(id).hasPrimaryKey());
+                    shared,
+                    id -> current.table(id) == null || current.requireTable(id).hasPrimaryKey());
             if (!inEffect.isEmpty() && inEffect.peek().migrationId() == undoneId && keepsKeys) {
                 inEffect.pop();
             } else if (!isWithoutRows(current, undoneId)) {
@@ -227,8 +233,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                     refusal(
                             undoneBy(database, inEffect.getLast().migrationId()) == entry.id()
                                     ? "migration " + inEffect.getLast().migrationId() + " has already undone it"
-                                    : "the later migration " + inEffect.getFirst().migrationId()
-                                            + " has changed the same tables"));
+                                    : "the later migration "
+                                            + inEffect.getFirst().migrationId() + " has changed the same tables"));
         }
     }
 
@@ -270,8 +276,10 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         Set<String> current = statements(dump(committed, session));
         Map<String, Set<String>> result = dump(session.catalog(), session);
         Set<String> actual = statements(result);
-        before.forEach((object, statements) -> statements.forEach(sql ->
-                requireRestored(object, "It lacks: " + sql, actual.contains(sql) || (migrated.contains(sql) && !current.contains(sql)))));
+        before.forEach((object, statements) -> statements.forEach(sql -> requireRestored(
+                object,
+                "It lacks: " + sql,
+                actual.contains(sql) || (migrated.contains(sql) && !current.contains(sql)))));
         result.forEach((object, statements) -> statements.forEach(sql -> requireRestored(
                 object,
                 "It leaves: " + sql,

@@ -52,7 +52,8 @@ final class Values {
     /** Returns whether the equal values of a type are identical. */
     static boolean isExact(SqlType type) {
         return Collation.of(type).isDefault()
-                && (EXACT.contains(type.kind()) || (type.kind() == TypeKind.CHAR && type.precision() != SqlType.UNSPECIFIED));
+                && (EXACT.contains(type.kind())
+                        || (type.kind() == TypeKind.CHAR && type.precision() != SqlType.UNSPECIFIED));
     }
 
     private static String compare(String first, String operator, String second, SqlType type) {

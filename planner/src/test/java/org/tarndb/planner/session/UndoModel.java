@@ -214,8 +214,10 @@ record UndoModel(TreeMap<Integer, Table> tables) {
 
         /** The workload changes no key, but the engine cannot always tell that from the versions. */
         private static boolean mayHaveChangedKeys(Table before, Table after, Table now) {
-            boolean hasDeleted = !after.rows().keySet().containsAll(before.rows().keySet());
-            boolean hasInserted = !before.rows().keySet().containsAll(after.rows().keySet());
+            boolean hasDeleted =
+                    !after.rows().keySet().containsAll(before.rows().keySet());
+            boolean hasInserted =
+                    !before.rows().keySet().containsAll(after.rows().keySet());
             return after.rows().entrySet().stream().anyMatch(entry -> {
                 Map<Integer, String> oldRow = before.rows().get(entry.getKey());
                 Map<Integer, String> row = entry.getValue();
@@ -231,8 +233,8 @@ record UndoModel(TreeMap<Integer, Table> tables) {
         private static boolean isAlike(Table table, Map<Integer, String> row, Map<Integer, String> other) {
             return row.equals(other)
                     || row.keySet().stream()
-                            .anyMatch(number ->
-                                    table.column(number).unique() && row.get(number).equals(other.get(number)));
+                            .anyMatch(number -> table.column(number).unique()
+                                    && row.get(number).equals(other.get(number)));
         }
 
         private static <T> @Nullable T definition(@Nullable T before, @Nullable T after, @Nullable T now) {
@@ -273,7 +275,9 @@ record UndoModel(TreeMap<Integer, Table> tables) {
                 if (!merged.columns().containsKey(number) && !Objects.equals(value, migrated)) {
                     require(value == null, "a new column has later writes");
                     doubts.add("a new column has been set to null");
-                } else if (!merged.columns().containsKey(number) && newRow == null && !Objects.equals(value, valueOfOlderRows(after, number))) {
+                } else if (!merged.columns().containsKey(number)
+                        && newRow == null
+                        && !Objects.equals(value, valueOfOlderRows(after, number))) {
                     doubts.add("a new row has another default than the older rows");
                 }
             });
@@ -298,7 +302,9 @@ record UndoModel(TreeMap<Integer, Table> tables) {
         }
 
         private static @Nullable String valueOfOlderRows(Table table, int number) {
-            return table.rows().isEmpty() ? "unknown" : table.rows().firstEntry().getValue().get(number);
+            return table.rows().isEmpty()
+                    ? "unknown"
+                    : table.rows().firstEntry().getValue().get(number);
         }
 
         private static boolean isUnchanged(

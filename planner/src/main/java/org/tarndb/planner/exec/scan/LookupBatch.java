@@ -2,13 +2,12 @@ package org.tarndb.planner.exec.scan;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.txn.view.RowCursor;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
 /** The rows that several runs of a {@link KeyLookup} find. They are decoded together. Not thread-safe. */

@@ -64,9 +64,7 @@ final class UndoFunctions implements FunctionLibrary {
 
     private static Object fail(Arguments a) {
         TarnException error = new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, a.isNull(0) ? "conflict" : a.text(0));
-        throw a.isNull(1)
-                ? error
-                : error.withDetail("The rows include " + String.join(", ", texts(a, 1)) + ".");
+        throw a.isNull(1) ? error : error.withDetail("The rows include " + String.join(", ", texts(a, 1)) + ".");
     }
 
     private static List<String> texts(Arguments a, int position) {
