@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
@@ -29,6 +30,12 @@ public interface SessionCatalog {
 
     /** Throws FEATURE_NOT_SUPPORTED unless the transaction has restored the definitions that a migration changed. */
     void verifyUndo(long migrationId);
+
+    /** Throws if some objects have been altered since a migration, or, until the commit, a later one writes its tables. */
+    void startUndo(long migrationId, List<String> objects, EvaluationContext context);
+
+    /** Throws, now or at the transaction's commit, if an undo cannot pair some rows of a table by their keys. */
+    void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context);
 
     /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */
     @Nullable

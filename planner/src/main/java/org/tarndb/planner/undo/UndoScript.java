@@ -29,12 +29,12 @@ import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
-import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -101,7 +101,7 @@ public final class UndoScript {
     public static String of(
             UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
         UndoScript undo = new UndoScript(migration, user, session);
-        migration.point().tableIds().forEach(undo::requireReader); // Before any row is read
+        migration.point().tableIds().forEach(id -> migration.requireReader(id, user)); // Before any row is read
         undo.plan(cancellation);
         undo.authorize();
         return undo.write();
@@ -197,25 +197,9 @@ public final class UndoScript {
                                 && definition.subject().id() == tableId);
     }
 
-    private void requireReader(long tableId) {
-        Catalog catalog = newestWith(tableId);
-        if (catalog.object(tableId) instanceof TableDef table
-                && !(catalog.table(tableId) == user.catalog().table(tableId)
-                        ? user.canReadAll(table)
-                        : user.isAdministrator()
-                                || (user.inherits(catalog.ownerOf(table))
-                                        && !RowSecurity.of(table).enabled()))) {
-            throw Authorizer.denied(table);
-        }
-    }
-
-    private Catalog newestWith(long id) {
-        return user.catalog().object(id) != null ? user.catalog() : after.object(id) != null ? after : before;
-    }
-
     private void authorize() {
         for (long id : affected) {
-            Catalog catalog = newestWith(id);
+            Catalog catalog = migration.newestWith(id, user);
             SchemaObject object = Objects.requireNonNull(catalog.object(id));
             if (!user.inherits(catalog.ownerOf(object))) {
                 throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of " + object.describe());
@@ -233,10 +217,18 @@ public final class UndoScript {
 
     private String write() {
         long id = migration.entry().id();
-        script.add(
-                "Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.", "BEGIN");
+        script.comment("Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.");
+        migration.summary(user).ifPresent(summary -> script.comment("That migration starts with: " + summary));
+        script.add("BEGIN");
         script.add("SET LOCAL online_ddl = prefer");
         script.add("SET LOCAL online_dml = on");
+        script.add("SET LOCAL extra_float_digits = 1"); // Values are compared and converted as text.
+        script.add("SET LOCAL row_security = off"); // A policy then fails the script instead of hiding rows.
+        if (Stream.of(before, after).anyMatch(catalog -> !catalog.extensions().isEmpty())) {
+            Set<String> path = new LinkedHashSet<>(DdlScript.searchPath(before));
+            path.addAll(DdlScript.searchPath(after));
+            script.add("SET LOCAL search_path = " + (path.isEmpty() ? "''" : String.join(", ", path)));
+        }
         if (missing.stream().anyMatch(definition -> definition.subject().kind().isRoutine())) {
             script.add("SET LOCAL check_function_bodies = off");
         }
@@ -252,20 +244,30 @@ public final class UndoScript {
                         : table.kind() == ObjectKind.TABLE
                                 && !table.isPartitioned()
                                 && drops.contains(ObjectAddress.of(table))));
-        withRows.forEach(table -> script.add(
-                "Triggers do not fire for this transaction's writes. They keep firing for all others.",
-                "ALTER TABLE " + DdlGenerator.name(table) + " DISABLE TRIGGER USER"));
+        if (!withRows.isEmpty()) {
+            script.comment("Triggers do not fire for this transaction's writes. They keep firing for all others.");
+            withRows.forEach(table -> script.alter(table, "DISABLE TRIGGER USER"));
+        }
         Predicate<ObjectAddress> isForeignKey = address -> address.kind() == ObjectKind.CONSTRAINT
                 && after.object(address.id()) instanceof TableDef table
                 && table.foreignKey(address.part()) != null
                 && after.inheritedFrom(address) == null;
         addDrops(isForeignKey);
         Conflicts conflicts = new Conflicts(migration, laterDdl, script);
+        for (TableDef table : after.tables()) {
+            if (after.parentOf(table) == null) {
+                RowChanges.keyChecks(after.withPartitions(table).stream()
+                                .flatMap(leaf -> Stream.ofNullable(leaf.isPartitioned() ? null : tables.get(leaf.id())))
+                                .map(leaf -> leaf.rows)
+                                .toList())
+                        .forEach(scope -> conflicts.ofKeys(table, scope));
+            }
+        }
         for (TableDef table : withRows) {
             if (tables.containsKey(table.id())) {
                 tables.get(table.id()).addChecks(conflicts, merge);
             } else {
-                conflicts.ofNewTable(table);
+                conflicts.ofKeys(table, KeyCheck.Scope.NEW);
             }
         }
         script.addBreak();
@@ -293,42 +295,30 @@ public final class UndoScript {
         return script.toString();
     }
 
-    /** Adds statements that fail for what is known to be ambiguous. Returns false if the definitions have changed since. */
+    /** Adds statements that fail for what is ambiguous. Returns false if the definitions have changed since. */
     private boolean addRefusals() {
-        Map<String, Set<String>> migrated = UndoneMigration.dump(after, session);
-        Map<String, Set<String>> current = UndoneMigration.dump(user.catalog(), session);
-        Set<String> changed = new TreeSet<>();
-        Set<Long> tableIds = new HashSet<>(affected);
-        for (long id : affected) {
-            for (Catalog catalog : List.of(before, after)) {
-                Stream.ofNullable(catalog.object(id))
-                        .filter(object ->
-                                !Objects.equals(migrated.get(object.describe()), current.get(object.describe()))
-                                        || (object instanceof TableDef
-                                                && after.object(id) != null
-                                                && user.catalog().object(id) == null))
-                        .forEach(object -> changed.add(object.describe()));
-            }
-            TableDef table = user.catalog().table(id);
-            if (table != null && tables.containsKey(id) && tables.get(id).rows.needsWrites()) {
-                user.catalog().referencesToRowsOf(table).stream() // A newer key could cascade.
-                        .filter(reference -> !after.contains(ObjectAddress.of(
-                                ObjectKind.CONSTRAINT,
-                                reference.table().id(),
-                                reference.key().id())))
-                        .forEach(reference -> changed.add(reference.table().describe()));
-            }
+        Set<String> objects = new TreeSet<>();
+        for (Catalog catalog : List.of(before, after)) {
+            affected.forEach(
+                    id -> Stream.ofNullable(catalog.object(id)).forEach(object -> objects.add(object.describe())));
         }
-        List<Long> later = migration.laterMigrations(tableIds);
-        String prefix = "cannot undo migration " + migration.entry().id() + ": ";
-        if (!changed.isEmpty() || !later.isEmpty()) {
-            refuse(
-                    "Undo the later migration first, or adapt this script to it and delete the next statement.",
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    prefix
-                            + (changed.isEmpty()
-                                    ? "the later migration " + later.get(0) + " has changed the same tables"
-                                    : "a later migration has changed " + String.join(", ", changed)));
+        script.add(
+                "Fails if these objects have been altered since, or a later migration has written the same tables."
+                        + " Reverse that first, or adapt this script to it and delete the next statement.",
+                UndoneMigration.startCall(migration.entry().id()) + " ARRAY["
+                        + String.join(
+                                ", ",
+                                objects.stream()
+                                        .map(object -> quoteLiteral(object))
+                                        .toList()) + "]::text[])");
+        for (TypeDef type : after.objects(TypeDef.class)) {
+            if (before.object(type.id()) instanceof TypeDef old
+                    && !isKept(type.id())
+                    && !Renames.keepsLabels(old.definition(), type.definition())) {
+                refuse(
+                        "Add the statements that give the labels their earlier names, and delete the next statement.",
+                        "it has both added and renamed labels of " + type.describe());
+            }
         }
         boolean hasLargeObjects = migration.point().tableIds().stream()
                 .flatMap(id -> Stream.ofNullable(after.object(id)))
@@ -336,20 +326,19 @@ public final class UndoScript {
         if (hasLargeObjects || !DdlScript.ofSettings(before).equals(DdlScript.ofSettings(renames.catalog()))) {
             refuse(
                     "Add the statements that reverse those changes, if any are needed, and delete the next statement.",
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    prefix + "it has changed "
+                    "it has changed "
                             + (hasLargeObjects
                                     ? "large objects"
                                     : "a role, a publication, default privileges or a setting of the database"));
         }
-        return changed.isEmpty();
+        return migration.altered(objects, user.catalog(), session).isEmpty();
     }
 
-    private void refuse(String remedy, ErrorCode code, String message) {
+    private void refuse(String remedy, String problem) {
         script.add(
                 remedy,
-                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + code.sqlState() + "',\n    MESSAGE = "
-                        + quoteLiteral(message) + "; END"));
+                DdlScript.block("BEGIN RAISE EXCEPTION USING ERRCODE = '" + ErrorCode.FEATURE_NOT_SUPPORTED.sqlState()
+                        + "',\n    MESSAGE = " + quoteLiteral(migration.refusal(problem)) + "; END"));
     }
 
     /** Detaches the partitions and sequences that must not go with their new parents. */
@@ -420,9 +409,9 @@ public final class UndoScript {
     }
 
     private void restoreObjects(List<TableDef> withRows) {
-        List<Definition> access = Lists.filter(
+        List<Definition> access = new ArrayList<>(Lists.filter(
                 Lists.concat(surplus, List.copyOf(missing)),
-                definition -> definition.kind() == Kind.ACCESS || definition.kind() == Kind.CREATE);
+                definition -> definition.kind() == Kind.ACCESS || definition.kind() == Kind.CREATE));
         for (Definition definition : DdlScript.definitions(earlierDdl, object -> after.object(object.id()) != null)) {
             TableUndo table = tables.get(definition.subject().id());
             if (definition.kind() != Kind.CREATE) {
@@ -456,6 +445,12 @@ public final class UndoScript {
                 script.add(new DdlGenerator(renames.catalog(), session)
                         .comment(definition.subject(), isInitial ? Catalog.DEFAULT_SCHEMA_COMMENT : null));
             }
+        }
+        ObjectAddress defaultSchema = ObjectAddress.schema(Catalog.DEFAULT_SCHEMA);
+        if (before.contains(defaultSchema) && !after.contains(defaultSchema)) {
+            // A dump omits its initial comment and privileges.
+            script.add(earlierDdl.comment(defaultSchema, before.comment(defaultSchema)));
+            access.add(new Definition(defaultSchema, Kind.ACCESS, ""));
         }
         addMissing(definition -> definition.kind() != Kind.ACCESS);
         restoreAccess(access);
@@ -507,7 +502,8 @@ public final class UndoScript {
             SchemaObject object = before.object(subject.id());
             boolean exists = isKept(subject.id());
             if (definition.kind() == Kind.ROWS) {
-                script.add("Restores the rows of a dropped table.", merge.insert(before.requireTable(subject.id())));
+                TableDef table = before.requireTable(subject.id());
+                script.add("Restores the rows of a dropped table." + RowMerge.orphanRemedy(table), merge.insert(table));
             } else if (definition.kind() == Kind.CREATE && exists) {
                 if (subject.kind().isRoutine()) {
                     script.add(definition.sql().replaceFirst("CREATE ", "CREATE OR REPLACE "));
@@ -590,7 +586,7 @@ public final class UndoScript {
                     after.access()
                             .columnsWithAcl(address.id())
                             .forEach(column -> current.add(after.access().acl(column)));
-                } else if (!defaults.isEmpty()) {
+                } else if (!defaults.isEmpty() || address.equals(ObjectAddress.schema(Catalog.DEFAULT_SCHEMA))) {
                     current.add(Acl.initial(address.kind()));
                 }
                 AccessScript.replacing(before, address, current.isEmpty() ? null : current)

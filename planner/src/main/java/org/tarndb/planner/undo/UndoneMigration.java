@@ -1,19 +1,29 @@
 package org.tarndb.planner.undo;
 
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.command.ddl.DdlScript;
 import org.tarndb.planner.command.ddl.Definition;
 import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -32,6 +42,10 @@ import org.tarndb.txn.ddl.MigrationEntry;
 public record UndoneMigration(MigrationEntry entry, RestorePoint point, DatabaseVersion version) {
     private static final Set<String> TOOL_TABLES =
             Set.of("flyway_schema_history", "databasechangelog", "databasechangeloglock");
+
+    private static final Pattern NO_CHANGE =
+            Pattern.compile("(BEGIN|START|SET|RESET|SHOW|SELECT|COMMIT)\\b", Pattern.CASE_INSENSITIVE);
+    private static final Pattern START_CALL = Pattern.compile("(?m)^SELECT tarn_undo_start\\((\\d{1,18}),");
 
     /** Returns a migration, or the last committed one for null. Throws unless it has a restore point. */
     public static UndoneMigration find(Database database, @Nullable Long id) {
@@ -67,16 +81,41 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return point.after();
     }
 
-    /** Returns the rows of a table before or after the migration, or null if the migration has not affected them. */
+    /** Returns the rows of a table before or after the migration, or null if it had none or they are unaffected. */
     @Nullable
-    TableVersion rows(long tableId, boolean isAfter) {
+    StoredRows rows(long tableId, boolean isAfter) {
+        TableDef definition = (isAfter ? after() : before()).table(tableId);
         for (RestorePoint.Table table : point.tables()) {
-            if (table.id() == tableId && !isToolHistory(tableId)) {
-                return Objects.requireNonNullElse(
-                        version.table(isAfter ? table.afterId() : table.beforeId()), TableVersion.empty());
+            if (table.id() == tableId && definition != null && !isToolHistory(tableId)) {
+                return new StoredRows(
+                        definition,
+                        Objects.requireNonNullElse(
+                                version.table(isAfter ? table.afterId() : table.beforeId()), TableVersion.empty()));
             }
         }
         return null;
+    }
+
+    /** Returns the message that the migration cannot be undone. */
+    String refusal(String problem) {
+        return "cannot undo migration " + entry.id() + ": " + problem;
+    }
+
+    /** Throws INSUFFICIENT_PRIVILEGE unless a user may read all rows of a table. */
+    void requireReader(long tableId, Authorizer user) {
+        Catalog catalog = newestWith(tableId, user);
+        if (catalog.object(tableId) instanceof TableDef table
+                && !(catalog == user.catalog()
+                        ? user.canReadAll(table)
+                        : user.isAdministrator()
+                                || (user.inherits(catalog.ownerOf(table))
+                                        && !RowSecurity.of(table).enabled()))) {
+            throw Authorizer.denied(table);
+        }
+    }
+
+    Catalog newestWith(long id, Authorizer user) {
+        return user.catalog().object(id) != null ? user.catalog() : after().object(id) != null ? after() : before();
     }
 
     /** Returns whether a tool lists its migrations in a table. Without its row, the tool would run this one again. */
@@ -102,13 +141,126 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return entry.sequences().get(sequence.id());
     }
 
-    /** Returns the IDs of the later migrations that have affected the rows of some tables. */
-    List<Long> laterMigrations(Set<Long> tableIds) {
-        return version.catalog().restorePoints().stream()
-                .filter(later ->
-                        later.csn() > point.csn() && later.tableIds().stream().anyMatch(tableIds::contains))
-                .map(RestorePoint::migrationId)
+    /** Returns the start of the migration's first statement that changes something, if the user may see it. */
+    Optional<String> summary(Authorizer user) {
+        return entry.origin().statements().stream()
+                .filter(sql ->
+                        user.isAdministrator() || user.inherits(entry.origin().userId()))
+                .map(sql -> sql.replaceAll("(?m)^\\s*--.*", "")
+                        .replaceAll("\\s+", " ")
+                        .strip())
+                .filter(sql -> !NO_CHANGE.matcher(sql).lookingAt())
+                .map(sql -> StoredRows.abbreviate(sql, 70))
+                .findFirst();
+    }
+
+    /** Returns the beginning of the statement that starts an undo, by which the history also identifies it. */
+    static String startCall(long id) {
+        return "SELECT tarn_undo_start(" + id + ",";
+    }
+
+    /** Returns those of some objects, given by their {@linkplain #label labels}, that have been altered since. */
+    List<String> altered(Collection<String> objects, Catalog current, SessionCatalog session) {
+        Map<String, Set<String>> migrated = dump(after(), session);
+        Map<String, Set<String>> now = dump(current, session);
+        Set<String> replaced = after().tables().stream()
+                .filter(table -> current.object(table.id()) == null)
+                .map(TableDef::describe)
+                .collect(Collectors.toSet());
+        return objects.stream()
+                .filter(object -> replaced.contains(object) || !Objects.equals(migrated.get(object), now.get(object)))
                 .toList();
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE if any of some objects has been altered since. */
+    public void requireUnaltered(List<String> objects, Catalog current, SessionCatalog session) {
+        requireUnaltered(altered(objects, current, session));
+    }
+
+    private void requireUnaltered(List<String> altered) {
+        if (!altered.isEmpty()) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    refusal("the definition or the privileges of " + String.join(", ", altered)
+                            + " have changed since"));
+        }
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE if a later migration has affected the same tables, and is not undone. */
+    public void requireLast(Database database, Catalog current) {
+        requireNoLaterWrites(database, current);
+        for (TableDef table : after().tables()) {
+            TableDef now = current.table(table.id());
+            if (now != null && table.isPartitioned() && !table.equals(before().table(table.id()))) {
+                List<Long> known = Lists.map(after().withPartitions(table), TableDef::id);
+                requireKnown(table, Lists.allMatch(current.withPartitions(now), part -> known.contains(part.id())));
+            }
+            if (now != null && point.tableIds().contains(table.id())) { // A newer foreign key could cascade.
+                Function<ForeignKeyReference, String> name =
+                        key -> key.table().id() + " " + key.key().name();
+                List<String> known = Lists.map(after().referencesToRowsOf(table), name);
+                current.referencesToRowsOf(now)
+                        .forEach(key -> requireKnown(key.table(), known.contains(name.apply(key))));
+            }
+        }
+    }
+
+    private void requireKnown(TableDef table, boolean isKnown) {
+        requireUnaltered(isKnown ? List.of() : List.of(table.describe()));
+    }
+
+    private void requireNoLaterWrites(Database database, Catalog current) {
+        Deque<RestorePoint> inEffect = new ArrayDeque<>();
+        for (RestorePoint other : current.restorePoints()) {
+            List<Long> shared = Lists.filter(other.tableIds(), this::affects);
+            if (other.csn() <= point.csn() || shared.isEmpty()) {
+                continue;
+            }
+            long undoneId = undoneBy(database, other.migrationId());
+            // A row that an undo has inserted again has another hidden ID.
+            boolean keepsKeys = Lists.allMatch(
+                    shared,
+                    id -> current.table(id) == null || current.requireTable(id).hasPrimaryKey());
+            if (!inEffect.isEmpty() && inEffect.peek().migrationId() == undoneId && keepsKeys) {
+                inEffect.pop();
+            } else if (!isWithoutRows(current, undoneId)) {
+                inEffect.push(other);
+            }
+        }
+        if (!inEffect.isEmpty()) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    refusal(
+                            undoneBy(database, inEffect.getLast().migrationId()) == entry.id()
+                                    ? "migration " + inEffect.getLast().migrationId() + " has already undone it"
+                                    : "the later migration "
+                                            + inEffect.getFirst().migrationId() + " has changed the same tables"));
+        }
+    }
+
+    private boolean affects(long tableId) {
+        return !isToolHistory(tableId)
+                && (point.tableIds().contains(tableId)
+                        || !Objects.equals(before().table(tableId), after().table(tableId)));
+    }
+
+    /** Returns whether a later migration has only altered these tables, so that its undo has changed no value. */
+    private boolean isWithoutRows(Catalog current, long id) {
+        return current.restorePoints().stream()
+                .anyMatch(other -> other.migrationId() == id
+                        && other.csn() > point.csn()
+                        && Lists.noneMatch(other.tableIds(), this::affects));
+    }
+
+    /** Returns the ID of the migration that a migration has undone, or 0. */
+    private static long undoneBy(Database database, long id) {
+        return database.migrations().entries().stream()
+                .filter(other -> other.id() == id)
+                .flatMap(other -> other.origin().statements().stream())
+                .flatMap(sql -> START_CALL.matcher(sql).results())
+                .mapToLong(call -> Long.parseLong(call.group(1)))
+                .findFirst()
+                .orElse(0);
     }
 
     /**
@@ -124,19 +276,23 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         Set<String> current = statements(dump(committed, session));
         Map<String, Set<String>> result = dump(session.catalog(), session);
         Set<String> actual = statements(result);
-        before.forEach((object, statements) -> statements.forEach(sql ->
-                requireRestored(object, actual.contains(sql) || (migrated.contains(sql) && !current.contains(sql)))));
+        before.forEach((object, statements) -> statements.forEach(sql -> requireRestored(
+                object,
+                "It lacks: " + sql,
+                actual.contains(sql) || (migrated.contains(sql) && !current.contains(sql)))));
         result.forEach((object, statements) -> statements.forEach(sql -> requireRestored(
                 object,
+                "It leaves: " + sql,
                 earlier.contains(sql)
                         || !(migrated.contains(sql) || (before.containsKey(object) && !current.contains(sql))))));
     }
 
-    private void requireRestored(String object, boolean isRestored) {
+    private void requireRestored(String object, String detail, boolean isRestored) {
         if (!isRestored) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "the undo of migration " + entry.id() + " does not restore the definition of " + object)
+                    .withDetail(detail)
                     .withHint("Add the missing statements to the script, or remove the call of tarn_undo_verify.");
         }
     }

@@ -2,7 +2,7 @@ package org.tarndb.planner.function.builtin;
 
 import static org.tarndb.planner.function.builtin.SystemFunctions.services;
 
-import java.util.stream.Collectors;
+import java.util.List;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
@@ -27,6 +27,22 @@ final class UndoFunctions implements FunctionLibrary {
                 .neverNull()
                 .stable();
         d.scalar(
+                        "tarn_undo_start(id bigint, objects text[]) -> boolean",
+                        "Fails the transaction if the objects of a migration have been altered or migrated since.",
+                        a -> {
+                            services(a).catalog().startUndo(a.integer(0), texts(a, 1), a.context());
+                            return true;
+                        })
+                .volatileResult();
+        d.scalar(
+                        "tarn_undo_check_keys(id bigint, name text, selection text) -> boolean",
+                        "Fails the transaction if an undo [cannot pair](undo.md#changed-keys) the rows of a table.",
+                        a -> {
+                            services(a).catalog().checkUndoKeys(a.integer(0), a.text(1), a.text(2), a.context());
+                            return true;
+                        })
+                .volatileResult();
+        d.scalar(
                         "tarn_undo_verify(id bigint) -> boolean",
                         "Fails unless the definitions that a migration changed have their earlier form.",
                         a -> {
@@ -48,10 +64,10 @@ final class UndoFunctions implements FunctionLibrary {
 
     private static Object fail(Arguments a) {
         TarnException error = new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, a.isNull(0) ? "conflict" : a.text(0));
-        throw a.isNull(1)
-                ? error
-                : error.withDetail(SqlType.elements(a.value(1)).stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(", ", "The rows include ", ".")));
+        throw a.isNull(1) ? error : error.withDetail("The rows include " + String.join(", ", texts(a, 1)) + ".");
+    }
+
+    private static List<String> texts(Arguments a, int position) {
+        return SqlType.elements(a.value(position)).stream().map(String::valueOf).toList();
     }
 }
