@@ -1,15 +1,20 @@
-// The scenarios of BrowserTest. Usage: node browser.mjs CHROMIUM ADDRESS SCENARIO [SECOND_ADDRESS]
-// The database starts with a table t (id int PRIMARY KEY) that has one row.
-// Each step waits for a state, never for a time.
+// The scenarios of BrowserTest. Usage: node browser.mjs CHROMIUM 'SCENARIO ADDRESS [SECOND_ADDRESS]'...
+// The database of each scenario starts with a table t (id int PRIMARY KEY) that has one row.
+// Each step waits for a state, never for a time. If TARN_SCREENSHOTS is set, target/screenshots gets pictures.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
+import { setTimeout as pause } from 'node:timers/promises';
 import { chromium } from 'playwright-core';
 import { forward } from './forwarder.mjs';
 
-const [executablePath, address, scenario, secondAddress] = process.argv.slice(2);
-const { origin, port, hash } = new URL(address);
-const Authorization = hash.replace('#token=', 'Bearer ');
+const TIMEOUT_MILLIS = 60_000;
+const [executablePath, ...runs] = process.argv.slice(2);
+
+// The state of the running scenario.
+let scenario, address, secondAddress, origin, port, hash, sql, context, page;
+let problems; // Includes violations of the content security policy.
+let link; // The forwarder, if the scenario uses one.
 
 /** Opens a session beside the page. Returns a function that runs SQL in it, and returns the first value. */
 async function connect(console = address) {
@@ -26,30 +31,45 @@ async function connect(console = address) {
   const { session } = await call('open', '');
   return Object.assign(async text => (await call('run', session, text)).rows?.[0][0], { session });
 }
-const sql = await connect();
-const { session } = sql;
-const until = async (query, expected, run = sql) => { while (await run(query) !== expected); };
+const until = async (query, expected, run = sql) => { while (await run(query) !== expected) await pause(20); };
 
 const browser = await chromium.launch({
   executablePath,
   args: ['--disable-gpu', '--disable-background-networking', '--disable-component-update',
     '--host-resolver-rules=MAP evil.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
 });
-const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-context.setDefaultTimeout(90_000);
-const page = await context.newPage();
-const problems = []; // Includes violations of the content security policy.
-page.on('pageerror', error => problems.push(error.stack));
-let link; // The forwarder, if the scenario uses one.
-const isExpected = text => link && /^Failed to load resource: (net::ERR_|.* 401)/.test(text);
-page.on('console', message => message.type() === 'error' && !isExpected(message.text())
-  && problems.push(message.text()));
-page.on('request', request => [origin, link?.origin].includes(new URL(request.url()).origin)
-  || problems.push(request.url()));
 
-const see = (selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
+/** Gives a scenario its console, and a page with empty storage. */
+async function setUp() {
+  ({ origin, port, hash } = new URL(address));
+  [sql, problems, link] = [await connect(), [], undefined];
+  context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
+  context.setDefaultTimeout(TIMEOUT_MILLIS);
+  // What the page does every second happens sooner.
+  await context.addInitScript(() => ['setInterval', 'setTimeout'].forEach(name => {
+    const schedule = globalThis[name];
+    globalThis[name] = (action, millis, ...rest) => schedule(action, millis === 1000 ? 250 : millis, ...rest);
+  }));
+  page = await context.newPage();
+  page.on('pageerror', error => problems.push(error.stack));
+  const isExpected = text => link && /^Failed to load resource: (net::ERR_|.* 401)/.test(text);
+  page.on('console', message => message.type() === 'error' && !isExpected(message.text())
+    && problems.push(message.text()));
+  page.on('request', request => [origin, link?.origin].includes(new URL(request.url()).origin)
+    || problems.push(request.url()));
+}
+
+/** Waits for an element. Playwright's own wait soon looks only twice a second. */
+async function see(selector, hasText) {
+  const element = page.locator(selector, { hasText }).first();
+  const deadline = Date.now() + TIMEOUT_MILLIS;
+  while (!await element.isVisible()) {
+    assert.ok(Date.now() < deadline, `${selector} does not show ${hasText}`);
+    await pause(40);
+  }
+}
 const texts = selector => page.locator(selector).allTextContents();
-const press = name => page.getByRole('button', { name, exact: true }).filter({ visible: true }).press('Enter');
+const press = name => page.locator(`button:text-is("${name}"):visible`).press('Enter');
 const idle = () => page.locator('#results[aria-busy=false]').waitFor({ state: 'attached' });
 const script = (editor = 'query') => page.locator(`#${editor}-editor .CodeMirror`)
   .evaluate(node => node.CodeMirror.getValue());
@@ -109,12 +129,16 @@ async function startBlocked(text) {
   await see('#waits td');
 }
 
-async function screenshots() {
+const screenshot = name =>
+  process.env.TARN_SCREENSHOTS && page.screenshot({ path: `target/screenshots/${name}.png`, fullPage: true });
+
+/** Checks that the page has both color schemes. */
+async function colorSchemes() {
   const backgrounds = new Set();
   for (const colorScheme of ['dark', 'light']) {
     await page.emulateMedia({ colorScheme });
     backgrounds.add(await page.evaluate(() => getComputedStyle(document.body).backgroundColor));
-    await page.screenshot({ path: `target/screenshots/${scenario}-${colorScheme}.png`, fullPage: true });
+    await screenshot(`${scenario}-${colorScheme}`);
   }
   assert.equal(backgrounds.size, 2);
 }
@@ -124,7 +148,7 @@ async function widths(name = scenario) {
   for (const width of [380, 640, 950, 1400, 1280]) {
     await page.setViewportSize({ width, height: 800 });
     await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth);
-    if (width !== 1280) await page.screenshot({ path: `target/screenshots/${name}-${width}.png`, fullPage: true });
+    await screenshot(`${name}-${width}`);
   }
 }
 
@@ -150,7 +174,7 @@ const scenarios = {
     await see('#results', '1–100 of more than 1,000 rows');
     for (const button of [...Array(11).fill('Next'), 'Previous']) await press(button).then(idle);
     assert.equal((await texts('#results td'))[0], '1001');
-    await screenshots();
+    await colorSchemes();
 
     await page.getByLabel('SQL', { exact: true }).focus();
     await enter('query', '');
@@ -219,16 +243,16 @@ const scenarios = {
     await sql('CREATE PUBLICATION p FOR TABLE t');
     await sql("SELECT * FROM pg_create_logical_replication_slot('relay', 'pgoutput')");
     await sql('UPDATE t SET id = id');
-    await sql('SELECT pg_advisory_lock(42)');
+    await sql("SET application_name = 'cron'; SELECT pg_advisory_lock(42)");
     await enter('query', 'BEGIN; DELETE FROM t; SELECT pg_advisory_lock(42); COMMIT');
     await press('Run');
     await see('#elapsed', /running for \d+ s/);
     await open('Activity');
-    await see('[aria-label="Lock waits"] td', 'advisory');
+    await see('[aria-label="Lock waits"] tr', /advisory.*tarn, cron, process \d+, idle/);
     await see('[aria-label="Sessions in a transaction"] td', 'in progress');
     await see('[aria-label=Storage] td', 'public.invoice');
     await see('[aria-label="Replication slots"] tr', /^relayidle[1-9]\d* B.*[1-9][\d.,]* m?s$/);
-    await page.screenshot({ path: 'target/screenshots/activity.png', fullPage: true });
+    await screenshot('activity');
     await open('Query');
     await press('Cancel');
     await see('#results .error', '57014');
@@ -268,7 +292,7 @@ const scenarios = {
     assert.equal(await page.locator('.diagram > path').count(), 6);
     assert.deepEqual(await texts('.diagram g > title'), ['public.log', 'public.person', 'public.t', 'public.team']);
     assert.doesNotMatch(await page.innerHTML('.diagram'), /NaN|undefined/);
-    await screenshots();
+    await colorSchemes();
     for (const name of ['log', 'log_rest', 'nothing', 'everyone', 'stored', 'person']) {
       await page.locator('#tables').getByRole('link', { name: `public.${name}`, exact: true }).press('Enter');
       await see('#details pre', new RegExp(`(TABLE|VIEW) public\\.${name}\\b`));
@@ -298,7 +322,7 @@ const scenarios = {
     await page.getByRole('link', { name: 'Overview' }).click();
     await see('.diagram text', 'other.team');
     assert.ok(await page.getAttribute('.diagram', 'height') < 1200);
-    await page.screenshot({ path: 'target/screenshots/schema-large.png' });
+    await screenshot('schema-large');
   },
 
   async migrations() {
@@ -336,7 +360,8 @@ const scenarios = {
     assert.deepEqual(await texts('.error-position'), ['TABEL']);
     assert.equal(await columns(), '1');
 
-    await migrate('SET online_ddl = off; CREATE INDEX ON t (id)', 'Check', /1 statement would block/);
+    const offline = 'SET online_ddl = off; CREATE INDEX ON t (id)';
+    await migrate(offline, 'Check', /no statement blocks/);
     await migrate("SET lock_timeout = '5s'; CREATE INDEX CONCURRENTLY ON t (id)", 'Run migration', /^committed/);
     await migrate('CREATE TABLE k (a int); COMMIT; INSERT INTO k VALUES (1); ROLLBACK', 'Run migration',
       /^1 transaction committed, 1 transaction rolled back$/);
@@ -355,6 +380,13 @@ const scenarios = {
     await see('#verdict', '1 transaction committed');
     assert.equal(await sql('SELECT sum(a) FROM k'), '4');
 
+    // Neither a new tab nor the history knows a small insert.
+    await migrate('INSERT INTO k VALUES (0)', 'Run migration', /^committed/);
+    await page.evaluate(() => ['applied', 'migration'].forEach(key => sessionStorage.removeItem(key)));
+    await page.reload();
+    await migrate('insert into k values (0)', 'Run migration', /^not run$/);
+    await see('#migration-notes .error', 'has committed');
+
     await migrate('BEGIN; CREATE INDEX ON t (id)', 'Check', /^not checked$/);
     await see('#migration-notes .error', 'without COMMIT');
     await migrate('CREATE INDEX ON t (id)', 'Check', /no statement blocks/);
@@ -362,6 +394,7 @@ const scenarios = {
     assert.deepEqual([await page.textContent('#verdict'), await texts('.step')], ['', []]);
 
     await page.getByLabel('Allow blocking statements').press('Space');
+    await migrate(offline, 'Check', /1 statement would block/);
     await migrate(blocking, 'Run migration', /^committed/);
     await migrate(online, 'Run migration', /^committed/);
     assert.equal(await sql('SELECT sum(twice - last) FROM t'), '5000');
@@ -370,7 +403,7 @@ const scenarios = {
     for (const label of ['commits', 'mean', 'longest']) {
       while (!/[1-9]/.test(await latest(label))) await sql('UPDATE t SET last = last + 1 WHERE id < 100');
     }
-    await screenshots();
+    await colorSchemes();
   },
 
   /** A reload or a lost connection at each step. Each migration adds 1 to n. */
@@ -485,6 +518,7 @@ const scenarios = {
     const edited = (await script('migration')).replace(/COMMIT;\s*$/, "CREATE TABLE edited (); COMMIT;");
     await migrate(edited, 'Run migration', /^committed/);
     assert.equal(await names(), 'one later');
+    await see('.step small', 'online_ddl stays require');
     await sql('TABLE edited');
     await see('.migration:first-child', /^committed.*CREATE TABLE edited/s);
     assert.equal(await page.locator('.migration').count(), 3);
@@ -502,7 +536,7 @@ const scenarios = {
     await build('first');
     await press('Pause');
     await see('.job .badge', 'paused');
-    await screenshots();
+    await colorSchemes();
     await press('Resume');
     await see('.job .badge', 'scanning');
     await see('.job', 'index on public.t');
@@ -536,6 +570,9 @@ const scenarios = {
     await sql('ALTER JOB fourth SET (max_rows_per_second = DEFAULT)');
     await see('#verdict', /^failed$/);
     await see('#migration-notes .error', '23505');
+    await sql('DELETE FROM t WHERE id > 1'); // Only the history knows that this run is no repetition.
+    await press('Run migration');
+    await see('#verdict', /^committed$/);
   },
 
   /** Every name and value tries to inject both markup and SQL. */
@@ -605,7 +642,7 @@ const scenarios = {
       const post = mode => fetch(`${origin}/api/run`, { method: 'POST', mode, headers, body: 'DELETE FROM t' });
       const results = await Promise.allSettled([post('cors'), post('no-cors'), import(`${origin}/api.js`)]);
       return [results[0].status, results[2].status, document.cookie, sessionStorage.length];
-    }, { origin, headers: { Authorization, 'Tarn-Session': session } });
+    }, { origin, headers: { Authorization: hash.replace('#token=', 'Bearer '), 'Tarn-Session': sql.session } });
     assert.deepEqual(outcomes, ['rejected', 'rejected', '', 0]);
     await Promise.all([
       attacker.waitForEvent('console', message => message.text().includes('frame-ancestors')),
@@ -632,7 +669,7 @@ const scenarios = {
     await see('[aria-label="Cluster nodes"] tr', /^a127.*leader/);
     await see('[aria-label="Cluster nodes"] tr', /^b127.*unreachable/);
     await see('[aria-label=Storage] td', 'public.t');
-    await screenshots();
+    await colorSchemes();
   },
 
   /** ConsoleTest runs this on the leader a. The second console belongs to the follower b. */
@@ -664,6 +701,19 @@ const scenarios = {
     assert.equal(await sql('SELECT n FROM t'), '1');
   },
 
+  /** TarnAutoConfigurationTest runs this on the console of a Spring Boot application, after Flyway has run. */
+  async springBoot() {
+    await start();
+    await open('Migrations');
+    await see('.migration', /^committed.*CREATE TABLE setting/s);
+    await migrate('ALTER TABLE setting DROP value', 'Run migration', /^committed/);
+    await page.reload();
+    await see('#verdict', /^committed/);
+    await page.locator('.migration:first-child button').click();
+    await see('#migration-notes', 'Nothing has changed yet');
+    await migrate(await script('migration'), 'Run migration', /^committed/);
+  },
+
   async statements() {
     await start();
     await open('Statements');
@@ -677,7 +727,7 @@ const scenarios = {
     await row.getByRole('link', { name: 'Plan' }).press('Enter');
     await see('#statements-page h2 code', text);
     assert.match(await page.textContent('#statements-page .card'), /Key ?Lookup/i);
-    await screenshots();
+    await colorSchemes();
   },
 
   async readOnly() {
@@ -694,13 +744,19 @@ const scenarios = {
   },
 };
 
-try {
-  await scenarios[scenario]();
-  assert.deepEqual(problems, []);
-} catch (error) {
-  console.error(error, problems, await page.innerText('body'));
-  process.exitCode = 1;
-} finally {
-  await browser.close();
-  process.exit();
+while (runs.length) {
+  [scenario, address, secondAddress] = runs.shift().split(' ');
+  const startMillis = Date.now();
+  await setUp();
+  try {
+    await scenarios[scenario]();
+    assert.deepEqual(problems, []);
+  } catch (error) {
+    console.error(`Scenario ${scenario} has failed:`, error, problems, await page.innerText('body'));
+    process.exitCode = 1;
+  }
+  await context.close();
+  console.log(`${scenario}: ${Date.now() - startMillis} ms`);
 }
+await browser.close();
+process.exit();

@@ -71,6 +71,17 @@ class TerminationTest {
     }
 
     @Test
+    void describesHolderOfLockOutsideTransaction() throws SQLException {
+        run(blocker, "ROLLBACK; SELECT pg_advisory_lock(1)");
+        assertEquals(
+                pid + " ada billing YES",
+                run(
+                        admin,
+                        "SELECT concat_ws(' ', pid, user_name, application_name, is_idle)"
+                                + " FROM information_schema.tarn_locks WHERE kind = 'ADVISORY'"));
+    }
+
+    @Test
     void stopsRunningStatement() throws Exception {
         run(admin, "SELECT pg_advisory_lock(1)");
         FutureTask<String> state = new FutureTask<>(() -> failure(blocker, "SELECT pg_advisory_lock(1)"));

@@ -7,8 +7,11 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.console.MigrationScript.Kind;
 import org.tarndb.console.MigrationScript.Step;
@@ -23,6 +26,7 @@ import org.tarndb.storage.error.ErrorCode;
 final class MigrationRun {
     private static final int MAX_NOTICES = 1_000;
     private static final int MAX_NOTICE_CHARS = 1_000;
+    private static final Pattern MAY_SET_MODE = Pattern.compile("(?i)online_ddl|^(reset|discard)\\b");
 
     private enum Status {
         WAITING,
@@ -64,6 +68,7 @@ final class MigrationRun {
     }
 
     private final MigrationScript script;
+    private final String name;
     private final List<Progress> steps = new ArrayList<>();
 
     /** The statements of the open transaction that have succeeded. */
@@ -73,17 +78,23 @@ final class MigrationRun {
     private boolean ended;
     private volatile boolean canceled;
 
-    MigrationRun(MigrationScript script) {
+    /** @param name the part of {@code application_name} that distinguishes this run from others of the same script */
+    MigrationRun(MigrationScript script, String name) {
         this.script = script;
+        this.name = name;
         script.steps().forEach(step -> steps.add(new Progress()));
     }
 
+    /** Returns the {@code application_name} by which the page finds a statement's transaction in the history. */
+    private String historyName(Step step) {
+        return "console " + step.fingerprint() + " " + name + "-" + step.transaction();
+    }
+
     /**
-     * Runs the statements until the first error. The caller must then close the connection, and call {@link #end}.
-     *
-     * @param name the end of the {@code application_name} by which the page finds a transaction in the history
+     * Runs the statements until the first error. If the session has {@code online_ddl = require}, it stays so. The caller
+     * must then close the connection, and call {@link #end}.
      */
-    void execute(Statement statement, String name) {
+    void execute(Statement statement) {
         for (int i = 0; i < steps.size(); i++) {
             Step step = script.steps().get(i);
             try {
@@ -91,13 +102,17 @@ final class MigrationRun {
                     throw SqlErrors.of(ErrorCode.QUERY_CANCELED, "migration was canceled");
                 }
                 if (i == 0 || step.transaction() != script.steps().get(i - 1).transaction()) {
-                    statement.execute("SET application_name = 'console " + step.fingerprint() + " " + name + "-"
-                            + step.transaction() + "'");
+                    statement.execute("SET application_name = '" + historyName(step) + "'");
                 }
+                boolean guardsMode = MAY_SET_MODE.matcher(step.text()).find() && requiresOnline(statement);
                 if (script.implicit() && !inTransaction(statement)) {
                     statement.execute("BEGIN");
                 }
                 execute(step, steps.get(i), statement);
+                if (guardsMode && !requiresOnline(statement)) {
+                    statement.execute("SET online_ddl = require");
+                    addNotices(steps.get(i), new SQLWarning("Blocking statements are not allowed, so online_ddl stays require."));
+                }
             } catch (SQLException e) {
                 synchronized (this) {
                     steps.get(i).error = e;
@@ -116,7 +131,7 @@ final class MigrationRun {
         // Only an answer of the database replaces this status, so it also covers an unchecked exception.
         Status status = mayCommit ? Status.UNKNOWN : Status.FAILED;
         try {
-            addResult(progress, runToEnd(statement, step.text()), statement.getWarnings());
+            runToEnd(step, progress, statement);
             if (step.kind() == Kind.NOWAIT) {
                 status = Status.STARTED;
             } else if (step.kind() == Kind.ROLLBACK) {
@@ -151,22 +166,30 @@ final class MigrationRun {
         uncommitted.clear();
     }
 
-    /** Returns the number of rows. A query can still fail in its last row. */
-    private long runToEnd(Statement statement, String sql) throws SQLException {
-        if (!statement.execute(sql)) {
-            return statement.getLargeUpdateCount();
-        }
-        long count = 0;
-        try (ResultSet rows = statement.getResultSet()) {
-            while (rows.next()) {
-                count++;
+    /** Also reads all rows, because a query can still fail in its last one. */
+    private void runToEnd(Step step, Progress progress, Statement statement) throws SQLException {
+        try {
+            long count = 0;
+            if (statement.execute(step.text())) {
+                try (ResultSet rows = statement.getResultSet()) {
+                    while (rows.next()) {
+                        count++;
+                    }
+                }
+            } else {
+                count = statement.getLargeUpdateCount();
+            }
+            synchronized (this) {
+                progress.count = count;
+            }
+        } finally {
+            if (!statement.isClosed()) {
+                addNotices(progress, statement.getWarnings());
             }
         }
-        return count;
     }
 
-    private synchronized void addResult(Progress progress, long count, @Nullable SQLWarning first) {
-        progress.count = count;
+    private synchronized void addNotices(Progress progress, @Nullable SQLWarning first) {
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
             String text = String.valueOf(warning.getMessage());
             if (++noticeCount > MAX_NOTICES) {
@@ -179,6 +202,25 @@ final class MigrationRun {
 
     private static boolean inTransaction(Statement statement) throws SQLException {
         return statement.getConnection().unwrap(TransactionProbe.class).inTransaction();
+    }
+
+    private static boolean requiresOnline(Statement statement) throws SQLException {
+        try (ResultSet mode = statement.executeQuery("SHOW online_ddl")) {
+            return mode.next() && "require".equals(mode.getString(1));
+        }
+    }
+
+    /** Returns the history names of the transactions that are committed (true), or that may be or become so (false). */
+    synchronized Map<String, Boolean> applied() {
+        Map<String, Boolean> applied = new LinkedHashMap<>();
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = script.steps().get(i);
+            Status status = steps.get(i).status;
+            if (step.kind().isWork() && status != Status.ROLLED_BACK && status != Status.FAILED && status != Status.SKIPPED) {
+                applied.merge(historyName(step), status == Status.COMMITTED, Boolean::logicalOr);
+            }
+        }
+        return applied;
     }
 
     /** Records that the connection is closed, which has rolled back its open transaction. */

@@ -11,9 +11,10 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.parser.OnlineStatements;
@@ -37,8 +38,10 @@ import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.script.Highlighter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.parser.script.TokenClass;
 import org.tarndb.storage.error.ErrorCode;
 
 /**
@@ -50,7 +53,8 @@ import org.tarndb.storage.error.ErrorCode;
 record MigrationScript(List<Step> steps, boolean implicit) {
     private static final Pattern COMMIT_OR_CALL = Pattern.compile("(?i)\\b(commit|call)\\b");
 
-    private static final Set<Kind> WORK = Set.of(Kind.ONLINE, Kind.NOWAIT, Kind.OTHER);
+    /** Bounds the memory of the runs that the server keeps, and lets a run fit into the browser's storage. */
+    private static final int MAX_STATEMENTS = 5_000;
 
     enum Kind {
         BEGIN,
@@ -62,7 +66,11 @@ record MigrationScript(List<Step> steps, boolean implicit) {
         ONLINE,
         /** Such a statement that returns once its job has started. */
         NOWAIT,
-        OTHER
+        OTHER;
+
+        boolean isWork() {
+            return this == ONLINE || this == NOWAIT || this == OTHER;
+        }
     }
 
     /** @param statement the syntax tree, or null if running the text will report a syntax error */
@@ -85,10 +93,13 @@ record MigrationScript(List<Step> steps, boolean implicit) {
             boolean undone,
             boolean commitsItself) {}
 
-    /** @throws SQLException if the script would leave a transaction open */
+    /** @throws SQLException if the script is too long, or would leave a transaction open */
     static MigrationScript parse(String script) throws SQLException {
         List<Parsed> all = new ArrayList<>();
         for (ScriptStatement statement : ScriptSplitter.split(script)) {
+            if (all.size() == MAX_STATEMENTS) {
+                throw SqlErrors.of(ErrorCode.LIMIT_EXCEEDED, "script has more than " + MAX_STATEMENTS + " statements");
+            }
             all.add(parse(statement.text(), statement.start().offset()));
         }
         boolean implicit = all.stream().noneMatch(step -> step.kind() == Kind.BEGIN)
@@ -125,8 +136,8 @@ record MigrationScript(List<Step> steps, boolean implicit) {
     }
 
     private static List<Step> describe(List<Parsed> transaction, int number) {
-        String fingerprint = fingerprint(transaction);
         BitSet undone = undone(transaction);
+        String fingerprint = fingerprint(transaction, undone);
         List<Step> steps = new ArrayList<>();
         for (Parsed step : transaction) {
             boolean commitsItself = step.statement() instanceof CallProcedure
@@ -144,14 +155,32 @@ record MigrationScript(List<Step> steps, boolean implicit) {
         return steps;
     }
 
-    /** Returns the hash by which a repetition is recognized. The history shows it, so it omits passwords. */
-    private static String fingerprint(List<Parsed> transaction) {
-        List<String> work = transaction.stream()
-                .filter(step -> WORK.contains(step.kind()))
-                .map(step -> Passwords.redact(step.text()).replaceAll("\\s+", " "))
-                .toList();
-        UUID hash = UUID.nameUUIDFromBytes(String.join(";", work).getBytes(UTF_8));
-        return work.isEmpty() ? "" : HexFormat.of().toHexDigits(hash.getLeastSignificantBits());
+    /** Returns the hash by which a repetition is recognized. */
+    private static String fingerprint(List<Parsed> transaction, BitSet undone) {
+        if (transaction.stream().noneMatch(step -> step.kind().isWork())) {
+            return "";
+        }
+        String work = IntStream.range(0, transaction.size())
+                .filter(i -> transaction.get(i).kind().isWork() && !undone.get(i))
+                .mapToObj(i -> normalize(transaction.get(i).text()))
+                .collect(Collectors.joining(";"));
+        return HexFormat.of().toHexDigits(UUID.nameUUIDFromBytes(work.getBytes(UTF_8)).getLeastSignificantBits());
+    }
+
+    /** Removes the layout and the case. Also removes secrets, because every user can read the hash in the history. */
+    private static String normalize(String statement) {
+        String text = Passwords.redact(statement);
+        boolean hasSecrets = Passwords.mayHaveSecrets(text);
+        return Highlighter.scan(text)
+                .filter(span -> span.kind() != TokenClass.WHITESPACE && span.kind() != TokenClass.COMMENT)
+                .map(span -> {
+                    String token = text.substring(span.start(), span.end());
+                    if (span.kind() == TokenClass.STRING) {
+                        return hasSecrets ? "?" : token;
+                    }
+                    return token.contains("\"") ? token : token.toLowerCase(Locale.ROOT);
+                })
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the positions of the statements that a rollback undoes. */

@@ -188,8 +188,20 @@ final class RequestHandler implements HttpHandler {
             case "plan" -> MigrationScript.parse(sql).write(json);
             case "migrate" -> sessions.migrate(id, MigrationScript.parse(sql));
             case "progress" -> sessions.migration(id).write(json);
+            case "applied" -> writeApplied(json);
             default -> throw SqlErrors.of(ErrorCode.FEATURE_NOT_SUPPORTED, "unknown console action");
         }
+    }
+
+    private void writeApplied(JsonGenerator json) throws IOException {
+        json.writeArrayFieldStart("transactions");
+        for (Map.Entry<String, Boolean> transaction : sessions.applied().entrySet()) {
+            json.writeStartObject();
+            json.writeStringField("name", transaction.getKey());
+            json.writeStringField("outcome", transaction.getValue() ? "committed" : "unknown");
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     private static void writeStatements(String script, JsonGenerator json) throws IOException {

@@ -87,10 +87,10 @@ final class Session {
     }
 
     /** Runs a migration, during which the session does not expire. */
-    void migrate(MigrationRun run, String name) {
+    void migrate(MigrationRun run) {
         running.lock();
         try {
-            run.execute(statement, name);
+            run.execute(statement);
         } finally {
             running.unlock();
         }

@@ -63,7 +63,7 @@ final class Sessions {
      * effect.
      */
     MigrationRun migrate(String id, MigrationScript script) throws SQLException {
-        MigrationRun run = new MigrationRun(script);
+        MigrationRun run;
         Session session;
         synchronized (migrations) {
             MigrationRun earlier = migrations.get(id);
@@ -71,6 +71,8 @@ final class Sessions {
                 return earlier;
             }
             session = get(id);
+            // The whole ID would give the readers of the history access to the session.
+            run = new MigrationRun(script, id.substring(0, 8));
             if (migrations.size() >= 2 * LIMIT) {
                 migrations.values().stream()
                         .filter(MigrationRun::hasEnded)
@@ -82,8 +84,7 @@ final class Sessions {
         try {
             threads.execute(() -> {
                 try {
-                    // The whole ID would give the readers of the history access to the session.
-                    session.migrate(run, id.substring(0, 8));
+                    session.migrate(run);
                 } finally {
                     close(id);
                     run.end();
@@ -101,6 +102,15 @@ final class Sessions {
      */
     MigrationRun migration(String id) throws SQLException {
         return migrate(id, new MigrationScript(List.of(), false));
+    }
+
+    /** Returns {@link MigrationRun#applied} for the running and the latest migrations. */
+    Map<String, Boolean> applied() {
+        Map<String, Boolean> applied = new LinkedHashMap<>();
+        synchronized (migrations) {
+            migrations.values().forEach(run -> applied.putAll(run.applied()));
+        }
+        return applied;
     }
 
     void cancel(String id) throws SQLException {

@@ -19,11 +19,12 @@ const REPORTS = {
     FROM information_schema.tarn_transactions ORDER BY age_micros DESC`,
   'Lock waits': `
     SELECT object AS "Object", mode AS "Mode", left(owner, 300) AS "Waiting",
-      concat_ws(', ', blocker, nullif(${WHO}, ''), ${STATE}) AS "Blocked by",
-      coalesce(pid::text, substring(blocker FROM '^session ([0-9]+)$')) AS "End"
+      concat_ws(', ', blocker, nullif(${WHO}, ''), CASE is_idle WHEN 'YES' THEN 'idle' END) AS "Blocked by",
+      pid AS "End"
     FROM (SELECT object, mode, owner, unnest(string_to_array(waits_for, ', ')) AS blocker
         FROM information_schema.tarn_locks WHERE is_granted = 'NO') l
-      LEFT JOIN information_schema.tarn_transactions ON transaction_id = blocker`,
+      LEFT JOIN (SELECT DISTINCT owner_id, pid, user_name, application_name, is_idle
+        FROM information_schema.tarn_locks) o ON owner_id = blocker`,
   'Network sessions': `
     SELECT pid AS "Process", usename AS "User", client_addr AS "Client", state AS "State",
       left(query, 300) AS "Statement"

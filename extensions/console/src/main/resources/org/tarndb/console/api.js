@@ -25,8 +25,9 @@ otherTabs.onmessage = ({ data: token }) => {
 };
 if (needsToken()) otherTabs.postMessage('');
 
-/** Returns whether a text may contain a secret, which must stay out of the browser's storage. */
-export const isSecret = text => /password|passphrase|encrypt/i.test(text);
+/** Returns whether a text may contain a secret, which must stay out of the browser's storage. See Passwords.java. */
+export const isSecret = text =>
+  /passw|passphrase|identified|secret|crypt|credential|(api|access|private)_?key|\bkey\s*(=\s*)?['$]/i.test(text);
 
 /** Stores a value until the tab closes. A value that does not fit is dropped. */
 export function store(key, value) {

@@ -75,7 +75,7 @@ function start(runs, repeats = false) {
     list(plan);
     verdict('checking…');
     let checked = 0;
-    await session.use(() => check(plan, session, () => preparing.canceled, step => {
+    await session.use(() => check(plan, mode, session, () => preparing.canceled, step => {
       if (step.objection) markError(editor, step.objection, step, EXPLAIN);
       showStep(step, checked++);
     }));
@@ -156,8 +156,10 @@ onClick(byId('abort'), () => {
     outcome.cancel(run);
   }
 });
-// A prediction applies only to the script that was checked.
-editor.on('change', () => !preparing && shown !== run && list(undefined));
+// A prediction applies only to the script and the mode that were checked.
+const dropPrediction = () => !preparing && shown !== run && list(undefined);
+editor.on('change', dropPrediction);
+byId('allow-blocking').addEventListener('change', dropPrediction);
 if (run) follow(run);
 
 export async function refresh(metrics) {

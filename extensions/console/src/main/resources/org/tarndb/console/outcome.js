@@ -6,13 +6,15 @@ import { count, duration } from './widgets.js';
 const PROGRESS_TIMEOUT_MILLIS = 5000;
 const PENDING = ['waiting', 'running', 'uncommitted'];
 const UNSETTLED = [...PENDING, 'unknown', 'started'];
+const UNAPPLIED = ['failed', 'rolled back', 'skipped'];
 
-/** The fingerprints of the transactions that were or may have been committed, by their names in the history. */
+/** The names in the history of this tab's transactions that were or may have been committed, as keys. */
 const applied = stored('applied') ?? {};
 
 let latest; // The migration that a reload restores.
 
 const historyName = (run, step) => `console ${step.fingerprint} ${run.session.slice(0, 8)}-${step.transaction}`;
+const isWork = step => ['online', 'nowait', 'other'].includes(step.kind);
 
 /** Returns the steps of each transaction that has something to apply. */
 function transactions({ steps }) {
@@ -29,9 +31,8 @@ function outcome(steps) {
 
 function save(run) {
   for (const steps of transactions(run)) {
-    const status = outcome(steps);
-    if (status === 'committed' || UNSETTLED.includes(status)) {
-      applied[historyName(run, steps[0])] = { fingerprint: steps[0].fingerprint, status };
+    if (steps.some(step => isWork(step) && !UNAPPLIED.includes(step.status))) {
+      applied[historyName(run, steps[0])] = true;
     } else {
       delete applied[historyName(run, steps[0])];
     }
@@ -117,9 +118,10 @@ async function askDatabase(run, steps) {
 async function askHistory(name, last) {
   // One call of a routine can commit several times.
   if (last.commitsItself) return undefined;
+  // Any user can choose an application name.
   const [row] = await select(`
     SELECT outcome, error_code AS state, error_message AS message FROM information_schema.tarn_migrations
-    WHERE application_name = ${literal(name)} ORDER BY id DESC LIMIT 1`);
+    WHERE application_name = ${literal(name)} AND user_name = session_user ORDER BY id DESC LIMIT 1`);
   if (row && row.outcome !== 'running') return row;
   // The history omits a transaction that only changes a few rows, but the error of its commit has its ID.
   const id = last.error?.hint?.match(/tarn_transaction_status\('([\d-]+)'\)/)?.[1];
@@ -146,16 +148,26 @@ export function summary(run) {
 }
 
 /**
- * Returns the first statement that would be applied again, with the status of its earlier run, or undefined. The
- * history adds the migrations of other tabs and nodes.
+ * Returns the first statement that would be applied again, and whether that is certain, or undefined. The server adds
+ * the runs of other tabs, and the history those of other nodes and of earlier consoles.
  */
-export async function findRepetition(plan) {
-  const rows = await select(`
-    SELECT split_part(application_name, ' ', 2) AS fingerprint, outcome AS status
-    FROM information_schema.tarn_migrations
-    WHERE application_name LIKE 'console %' AND outcome IN ('running', 'committed')`);
-  const earlier = new Map([...Object.values(applied), ...rows].map(row => [row.fingerprint, row.status]));
-  const step = plan.steps.find(({ fingerprint, kind, undone }) =>
-    ['online', 'nowait', 'other'].includes(kind) && !undone && earlier.has(fingerprint));
-  return step && { step, committed: earlier.get(step.fingerprint) === 'committed' };
+export async function findRepetition({ steps }) {
+  const known = [
+    ...Object.keys(applied).map(name => ({ name, outcome: 'unknown' })), // The port may serve another database by now.
+    ...(await call('applied')).transactions,
+    ...await select(`
+      SELECT application_name AS name, outcome FROM information_schema.tarn_migrations
+      WHERE application_name LIKE 'console % %'`)];
+  for (const group of transactions({ steps })) {
+    const step = group.find(other => isWork(other) && !other.undone);
+    const runs = known.filter(({ name }) => name.startsWith(`console ${step?.fingerprint} `));
+    const committed = runs.some(run => run.outcome === 'committed');
+    // The history can settle a run whose outcome is unknown, except for a routine that may have committed a part.
+    const settles = (row, run) => row === run || (row.name === run.name && !step.commitsItself);
+    if (committed || runs.some(run => !runs.some(row => UNAPPLIED.includes(row.outcome) && settles(row, run)))) {
+      // Statements that differ only in their secrets have the same fingerprint.
+      return { step, committed: committed && !group.some(({ text }) => isSecret(text)) };
+    }
+  }
+  return undefined;
 }

@@ -37,7 +37,7 @@ class AttackTest extends ConsoleFixture {
         headers.removeIf(line -> line.startsWith(header));
         headers.addAll(List.of(lines));
         for (String action :
-                List.of("open", "run", "fetch", "cancel", "ping", "close", "split", "plan", "migrate", "progress")) {
+                List.of("open", "run", "fetch", "cancel", "ping", "close", "split", "plan", "migrate", "progress", "applied")) {
             Response response = send("POST /api/" + action, headers, "DELETE FROM t");
             assertEquals(status, response.status(), headers::toString);
         }

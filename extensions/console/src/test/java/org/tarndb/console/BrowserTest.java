@@ -1,41 +1,60 @@
 package org.tarndb.console;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.jdbc.TarnDataSource;
+import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.ExternalPrograms;
 
-/** Runs the scenarios of {@code browser.mjs} in headless Chromium. They save screenshots in {@code target}. */
+/**
+ * Runs the scenarios of {@code browser.mjs} in one headless Chromium, each with its own database. The property
+ * {@code scenarios} selects some of them.
+ */
 @Tag("interop")
-class BrowserTest extends ConsoleFixture {
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "query",
-                "schema",
-                "migrations",
-                "interruptions",
-                "undo",
-                "jobs",
-                "statements",
-                "hostileNames",
-                "hostileSite",
-                "readOnly"
-            })
-    void passes(String scenario) throws Exception {
-        restart("", scenario.equals("readOnly"));
-        String chromium = ExternalPrograms.command("chromium").get(0);
-        // A scenario simulates a restart by forwarding its port to the second console.
-        String secondUrl = scenario.equals("readOnly") ? "jdbc:tarn:mem:other-database;keep_open=false" : url;
-        try (TarnConsole second = TarnConsole.start(new TarnDataSource(secondUrl))) {
-            ExternalPrograms.run(
-                    "node",
-                    "src/test/node/browser.mjs",
-                    chromium,
-                    console.address().toString(),
-                    scenario,
-                    second.address().toString());
+class BrowserTest {
+    private static final String SCENARIOS =
+            "query,schema,migrations,interruptions,undo,jobs,statements,hostileNames,hostileSite,readOnly";
+
+    private final List<TarnConsole> consoles = new ArrayList<>();
+
+    @AfterEach
+    void close() throws SQLException {
+        for (TarnConsole console : consoles) {
+            console.close();
         }
+    }
+
+    @Test
+    void passesScenarios() throws Exception {
+        List<String> command = ExternalPrograms.command(
+                "node", "src/test/node/browser.mjs", ExternalPrograms.command("chromium").get(0));
+        for (String scenario : System.getProperty("scenarios", SCENARIOS).split(",", -1)) {
+            boolean readOnly = scenario.equals("readOnly");
+            String url = url("browser-" + scenario);
+            try (Connection connection = DriverManager.getConnection(url);
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1)");
+                // A scenario simulates a restart by forwarding its port to the second console.
+                command.add(String.join(
+                        " ", scenario, start(url, readOnly), start(readOnly ? url("other-database") : url, false)));
+            }
+        }
+        System.out.println(ExternalPrograms.run(command, Duration.ofMinutes(5)));
+    }
+
+    private static String url(String name) {
+        return "jdbc:tarn:mem:" + name + ";keep_open=false";
+    }
+
+    private String start(String url, boolean readOnly) throws SQLException {
+        TarnConsole console = TarnConsole.start(() -> DriverManager.getConnection(url), 0, readOnly);
+        consoles.add(console);
+        return console.address().toString();
     }
 }

@@ -101,6 +101,73 @@ class MigrationRunTest extends ConsoleFixture {
         assertNotEquals(first, fingerprint("CREATE USER bob PASSWORD 'one'"));
     }
 
+    /** Every user can read a fingerprint in the history, and test guesses against it. */
+    @Test
+    void fingerprintIgnoresAllSecrets() throws Exception {
+        for (String script : List.of("DO $$BEGIN SET app.secret = '%s'; END$$", "UPDATE t SET api_key = '%s'")) {
+            assertEquals(fingerprint(script.formatted("one")), fingerprint(script.formatted("two")));
+        }
+    }
+
+    @Test
+    void fingerprintDependsOnlyOnWhatIsApplied() throws Exception {
+        String first = fingerprint("UPDATE t SET a = a || ' '");
+        assertEquals(first, fingerprint("update T /* again */ set a=a||' '"));
+        assertEquals(first, fingerprint("SAVEPOINT s; DELETE FROM t; ROLLBACK TO s; UPDATE t SET a = a || ' '"));
+        assertNotEquals(first, fingerprint("UPDATE t SET a = a || '  '"));
+        assertNotEquals(first, fingerprint("UPDATE \"T\" SET a = a || ' '"));
+        assertNotEquals(first, fingerprint("SAVEPOINT s; UPDATE t SET a = a || ' '; ROLLBACK TO s"));
+    }
+
+    /** The history has neither a small insert, nor a transaction that has not changed anything yet. */
+    @Test
+    void listsTransactionsThatAreOrMayBeApplied() throws Exception {
+        sql("SELECT pg_advisory_lock(1)");
+        String session = open();
+        call("migrate", session, "INSERT INTO t VALUES (2); COMMIT; SELECT pg_advisory_lock(1); DELETE FROM t");
+        while (sql("SELECT count(*) FROM pg_locks WHERE NOT granted").equals("0")) {
+            assertFalse(call("progress", session, "").get("ended").asBoolean());
+        }
+        assertEquals(List.of("committed", "unknown"), call("applied", "", "").findValuesAsText("outcome"));
+        call("cancel", session, "");
+        awaitStatuses(session);
+        assertEquals(List.of("committed"), call("applied", "", "").findValuesAsText("outcome"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            require | SET LOCAL online_ddl = prefer                 | 0A000
+            require | RESET ALL                                     | 0A000
+            require | SELECT set_config('online_ddl', 'off', false) | 0A000
+            prefer  | SET online_ddl = off                          | ""
+            """)
+    void scriptCannotAllowBlockingStatements(String mode, String setting, String state) throws Exception {
+        sql("INSERT INTO t SELECT generate_series(2, 5000)"); // A small table never counts as blocked.
+        String session = open();
+        run(session, "SET online_ddl = " + mode + "; SET online_dml = on");
+        call(
+                "migrate",
+                session,
+                setting + "; SET online_dml = on; ALTER TABLE t ADD n int; UPDATE t SET n = (SELECT max(id) FROM t)");
+        awaitStatuses(session);
+        JsonNode steps = call("progress", session, "").get("steps");
+        assertEquals(state, state(steps.get(3)));
+        assertEquals(state.isEmpty() ? 0 : 1, steps.at("/0/notices").size());
+    }
+
+    @Test
+    void keepsNoticesOfFailedStatement() throws Exception {
+        String session = open();
+        call("migrate", session, "DO $$BEGIN RAISE NOTICE 'row 7'; RAISE 'bad row'; END$$");
+        assertEquals("failed,skipped", awaitStatuses(session));
+        assertEquals("row 7", call("progress", session, "").at("/steps/0/notices/0").asText());
+    }
+
+    @Test
+    void limitsNumberOfStatements() throws Exception {
+        assertEquals("54000", state(call("plan", "", "END;".repeat(5_001))));
+    }
+
     private String fingerprint(String script) throws IOException {
         return call("plan", "", script).at("/steps/0/fingerprint").asText();
     }

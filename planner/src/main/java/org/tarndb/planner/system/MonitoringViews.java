@@ -69,6 +69,8 @@ final class MonitoringViews {
             @Nullable Long processId,
             @Nullable SessionSummary session) {}
 
+    private record ListedLock(LockStatus status, @Nullable Long processId, @Nullable SessionSummary session) {}
+
     private record Node(
             NodeStatus status,
             List<NodeStatus> all,
@@ -180,14 +182,25 @@ final class MonitoringViews {
     }
 
     private ViewBuilder<?> locks() {
-        return monitor("tarn_locks", db -> db.lockStatuses().stream())
-                .text("object", LockStatus::object)
-                .text("kind", lock -> displayName(lock.kind()))
-                .text("mode", lock -> displayName(lock.mode()))
-                .yesNo("is_granted", LockStatus::granted)
-                .text("owner_id", lock -> lock.owner().name())
-                .text("owner", lock -> lock.owner().describe())
-                .text("waits_for", lock -> lock.granted() ? null : names(lock.waitsFor()));
+        return view("tarn_locks", scan -> Stream.ofNullable(database).flatMap(db -> listLocks(db, scan.services().sessions())))
+                .text("object", lock -> lock.status.object())
+                .text("kind", lock -> displayName(lock.status.kind()))
+                .text("mode", lock -> displayName(lock.status.mode()))
+                .yesNo("is_granted", lock -> lock.status.granted())
+                .text("owner_id", lock -> lock.status.owner().name())
+                .text("owner", lock -> lock.status.owner().describe())
+                .text("waits_for", lock -> lock.status.granted() ? null : names(lock.status.waitsFor()))
+                .bigint("pid", ListedLock::processId)
+                .text("user_name", optional(ListedLock::session, SessionSummary::user))
+                .text("application_name", optional(ListedLock::session, SessionSummary::applicationName))
+                .yesNo("is_idle", lock -> lock.session != null && lock.session.isIdle());
+    }
+
+    private static Stream<ListedLock> listLocks(Database database, Map<Long, SessionSummary> sessions) {
+        return database.lockStatuses().stream().map(lock -> {
+            Long processId = SessionLocks.sessionOf(lock.owner());
+            return new ListedLock(lock, processId, processId == null ? null : sessions.get(processId));
+        });
     }
 
     private ViewBuilder<?> metrics() {

@@ -340,6 +340,20 @@ class RestorePointTest {
     }
 
     @Test
+    void keepsFewRolledBackMigrations() {
+        perform(() -> {
+            engine = new SqlEngine(Database.openInMemory("trials", env(), options), () -> {});
+            client = new Client(engine);
+            List.of(TABLE, "SET online_ddl = prefer").forEach(client::run);
+            for (int i = 0; i < 120; i++) {
+                List.of("BEGIN", "COMMENT ON TABLE t IS 'a trial'", "ROLLBACK").forEach(client::run);
+            }
+        });
+        run("COMMENT ON TABLE t IS 'a comment'");
+        check("[[100, 21]]", "SELECT count(*), min(id)" + VIEW + " WHERE outcome = 'rolled back'");
+    }
+
+    @Test
     void boundsHistory() {
         perform(() -> {
             engine = new SqlEngine(Database.openInMemory("bounded", env(), options), () -> {});

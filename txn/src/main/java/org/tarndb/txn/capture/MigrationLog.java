@@ -38,6 +38,9 @@ public final class MigrationLog {
     private static final int MAX_ENTRIES = 1000;
     private static final long MAX_BYTES = 4 << 20;
 
+    /** Keeps trials, such as the console's checks, from displacing the committed and failed migrations. */
+    private static final int MAX_ROLLED_BACK = 100;
+
     private MigrationLog() {}
 
     private static SortedStore rowsOf(DatabaseVersion version) {
@@ -82,12 +85,18 @@ public final class MigrationLog {
         List<Long> ids = new ArrayList<>();
         long count = 0;
         long bytes = 0;
+        long rolledBack = 0;
         for (Cursor<byte[]> rows = rowsOf(version).cursor(KeyRange.all(), true); rows.next(); ) {
             long id = ByteBuffer.wrap(rows.key()).getLong();
+            MigrationEntry entry = decode(rows.value());
+            if (entry.outcome() == MigrationEntry.Outcome.ROLLED_BACK && ++rolledBack > MAX_ROLLED_BACK) {
+                ids.add(id);
+                continue;
+            }
             bytes += rows.value().length;
             if ((++count >= MAX_ENTRIES || bytes > MAX_BYTES)
                     && version.catalog().restorePoints().stream().noneMatch(point -> point.migrationId() == id)
-                    && !decode(rows.value()).isRunning()) {
+                    && !entry.isRunning()) {
                 ids.add(id);
             }
         }

@@ -9,8 +9,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +16,7 @@ import org.tarndb.console.TarnConsole;
 import org.tarndb.jdbc.TarnDataSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 
-/** Opens the web console on a cluster in headless Chromium. It saves screenshots in {@code target}. */
+/** Opens the web console on a cluster in headless Chromium. */
 @Tag("interop")
 class ConsoleTest {
     @Test
@@ -40,7 +38,7 @@ class ConsoleTest {
             }
             assertEquals("08007", assertThrows(SQLException.class, a::commit).getSQLState());
             try (TarnConsole console = TarnConsole.start(() -> DriverManager.getConnection(url), 0, false)) {
-                browse(console.address().toString(), "cluster");
+                browse("cluster " + console.address());
             }
         }
     }
@@ -60,16 +58,13 @@ class ConsoleTest {
                     "CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0) ON CONFLICT DO NOTHING")) {
                 succeeds(b, "SELECT tarn_cluster_transfer('a')");
             }
-            browse(consoleA.address().toString(), "failover", consoleB.address().toString());
+            browse("failover " + consoleA.address() + " " + consoleB.address());
         }
     }
 
-    private static void browse(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                "../../extensions/console/src/test/node/browser.mjs",
-                ExternalPrograms.command("chromium").get(0)));
-        command.addAll(List.of(arguments));
-        ExternalPrograms.run("node", command.toArray(String[]::new));
+    private static void browse(String scenario) throws IOException {
+        String chromium = ExternalPrograms.command("chromium").get(0);
+        ExternalPrograms.run("node", "../../extensions/console/src/test/node/browser.mjs", chromium, scenario);
     }
 
     /** Returns false if a statement fails because the node does not lead, or has no quorum yet. */
