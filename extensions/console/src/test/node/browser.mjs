@@ -12,7 +12,7 @@ const TIMEOUT_MILLIS = 60_000;
 const [executablePath, ...runs] = process.argv.slice(2);
 
 // The state of the running scenario.
-let scenario, address, secondAddress, origin, port, hash, sql, context, page;
+let scenario, address, secondAddress, origin, port, hash, sql, page;
 let problems; // Includes violations of the content security policy.
 let link; // The forwarder, if the scenario uses one.
 
@@ -33,24 +33,29 @@ async function connect(console = address) {
 }
 const until = async (query, expected, run = sql) => { while (await run(query) !== expected) await pause(20); };
 
-const browser = await chromium.launch({
+// All scenarios share one window, because the browser's own interface costs more than a small scenario.
+const context = await chromium.launchPersistentContext('', {
   executablePath,
+  viewport: { width: 1280, height: 800 },
+  deviceScaleFactor: process.env.TARN_SCREENSHOTS ? 1 : 0.25, // The layout is the same, with fewer pixels to paint.
   args: ['--disable-gpu', '--disable-background-networking', '--disable-component-update',
+    '--renderer-process-limit=1',
     '--host-resolver-rules=MAP evil.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
 });
+context.setDefaultTimeout(TIMEOUT_MILLIS);
+// What the page does every second happens sooner.
+await context.addInitScript(() => ['setInterval', 'setTimeout'].forEach(name => {
+  const schedule = globalThis[name];
+  globalThis[name] = (action, millis, ...rest) => schedule(action, millis === 1000 ? 400 : millis, ...rest);
+}));
 
-/** Gives a scenario its console, and a page with empty storage. */
+/** Gives a scenario its console, and a new tab. */
 async function setUp() {
   ({ origin, port, hash } = new URL(address));
-  [sql, problems, link] = [await connect(), [], undefined];
-  context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-  context.setDefaultTimeout(TIMEOUT_MILLIS);
-  // What the page does every second happens sooner.
-  await context.addInitScript(() => ['setInterval', 'setTimeout'].forEach(name => {
-    const schedule = globalThis[name];
-    globalThis[name] = (action, millis, ...rest) => schedule(action, millis === 1000 ? 250 : millis, ...rest);
-  }));
+  const earlier = context.pages();
   page = await context.newPage();
+  await Promise.all(earlier.map(tab => tab.close()));
+  [sql, problems, link] = [await connect(), [], undefined];
   page.on('pageerror', error => problems.push(error.stack));
   const isExpected = text => link && /^Failed to load resource: (net::ERR_|.* 401)/.test(text);
   page.on('console', message => message.type() === 'error' && !isExpected(message.text())
@@ -69,12 +74,12 @@ async function see(selector, hasText) {
   }
 }
 const texts = selector => page.locator(selector).allTextContents();
-const press = name => page.locator(`button:text-is("${name}"):visible`).press('Enter');
-const idle = () => page.locator('#results[aria-busy=false]').waitFor({ state: 'attached' });
-const script = (editor = 'query') => page.locator(`#${editor}-editor .CodeMirror`)
-  .evaluate(node => node.CodeMirror.getValue());
-const enter = (editor, text) =>
-  page.locator(`#${editor}-editor .CodeMirror`).evaluate((node, value) => node.CodeMirror.setValue(value), text);
+const press = name => page.press(`button:text-is("${name}"):visible`, 'Enter', { strict: true });
+const idle = () => see('main:has(#results[aria-busy=false])');
+const script = (editor = 'query') =>
+  page.evaluate(id => document.querySelector(`#${id}-editor .CodeMirror`).CodeMirror.getValue(), editor);
+const enter = (editor, text) => page.evaluate(([id, value]) =>
+  document.querySelector(`#${id}-editor .CodeMirror`).CodeMirror.setValue(value), [editor, text]);
 
 /** Requests completions until the schema has arrived and they include a text. */
 async function complete(hasText) {
@@ -101,7 +106,7 @@ async function restart() {
 }
 
 async function open(name) {
-  await page.getByRole('link', { name, exact: true }).press('Enter');
+  await page.press(`header a:text-is("${name}")`, 'Enter');
   await see('header a[aria-current=page]', name);
 }
 
@@ -755,8 +760,7 @@ while (runs.length) {
     console.error(`Scenario ${scenario} has failed:`, error, problems, await page.innerText('body'));
     process.exitCode = 1;
   }
-  await context.close();
   console.log(`${scenario}: ${Date.now() - startMillis} ms`);
 }
-await browser.close();
+await context.close();
 process.exit();
