@@ -72,7 +72,7 @@ class TerminationTest {
 
     @Test
     void describesHolderOfLockOutsideTransaction() throws SQLException {
-        run(blocker, "ROLLBACK; SELECT pg_advisory_lock(1)");
+        run(blocker, "COMMIT; SELECT pg_advisory_lock(1)");
         assertEquals(
                 pid + " ada billing YES",
                 run(

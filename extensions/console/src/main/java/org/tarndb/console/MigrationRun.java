@@ -111,7 +111,9 @@ final class MigrationRun {
                 execute(step, steps.get(i), statement);
                 if (guardsMode && !requiresOnline(statement)) {
                     statement.execute("SET online_ddl = require");
-                    addNotices(steps.get(i), new SQLWarning("Blocking statements are not allowed, so online_ddl stays require."));
+                    addNotices(
+                            steps.get(i),
+                            new SQLWarning("Blocking statements are not allowed, so online_ddl stays require."));
                 }
             } catch (SQLException e) {
                 synchronized (this) {
@@ -216,7 +218,10 @@ final class MigrationRun {
         for (int i = 0; i < steps.size(); i++) {
             Step step = script.steps().get(i);
             Status status = steps.get(i).status;
-            if (step.kind().isWork() && status != Status.ROLLED_BACK && status != Status.FAILED && status != Status.SKIPPED) {
+            if (step.kind().isWork()
+                    && status != Status.ROLLED_BACK
+                    && status != Status.FAILED
+                    && status != Status.SKIPPED) {
                 applied.merge(historyName(step), status == Status.COMMITTED, Boolean::logicalOr);
             }
         }

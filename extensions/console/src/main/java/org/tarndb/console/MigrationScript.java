@@ -164,7 +164,8 @@ record MigrationScript(List<Step> steps, boolean implicit) {
                 .filter(i -> transaction.get(i).kind().isWork() && !undone.get(i))
                 .mapToObj(i -> normalize(transaction.get(i).text()))
                 .collect(Collectors.joining(";"));
-        return HexFormat.of().toHexDigits(UUID.nameUUIDFromBytes(work.getBytes(UTF_8)).getLeastSignificantBits());
+        return HexFormat.of()
+                .toHexDigits(UUID.nameUUIDFromBytes(work.getBytes(UTF_8)).getLeastSignificantBits());
     }
 
     /** Removes the layout and the case. Also removes secrets, because every user can read the hash in the history. */

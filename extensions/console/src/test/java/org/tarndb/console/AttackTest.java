@@ -36,8 +36,8 @@ class AttackTest extends ConsoleFixture {
         List<String> headers = headers(session);
         headers.removeIf(line -> line.startsWith(header));
         headers.addAll(List.of(lines));
-        for (String action :
-                List.of("open", "run", "fetch", "cancel", "ping", "close", "split", "plan", "migrate", "progress", "applied")) {
+        for (String action : List.of(
+                "open", "run", "fetch", "cancel", "ping", "close", "split", "plan", "migrate", "progress", "applied")) {
             Response response = send("POST /api/" + action, headers, "DELETE FROM t");
             assertEquals(status, response.status(), headers::toString);
         }

@@ -33,7 +33,9 @@ class BrowserTest {
     @Test
     void passesScenarios() throws Exception {
         List<String> command = ExternalPrograms.command(
-                "node", "src/test/node/browser.mjs", ExternalPrograms.command("chromium").get(0));
+                "node",
+                "src/test/node/browser.mjs",
+                ExternalPrograms.command("chromium").get(0));
         for (String scenario : System.getProperty("scenarios", SCENARIOS).split(",", -1)) {
             boolean readOnly = scenario.equals("readOnly");
             String url = url("browser-" + scenario);

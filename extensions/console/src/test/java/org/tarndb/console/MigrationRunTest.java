@@ -160,7 +160,8 @@ class MigrationRunTest extends ConsoleFixture {
         String session = open();
         call("migrate", session, "DO $$BEGIN RAISE NOTICE 'row 7'; RAISE 'bad row'; END$$");
         assertEquals("failed,skipped", awaitStatuses(session));
-        assertEquals("row 7", call("progress", session, "").at("/steps/0/notices/0").asText());
+        assertEquals(
+                "row 7", call("progress", session, "").at("/steps/0/notices/0").asText());
     }
 
     @Test

@@ -69,7 +69,10 @@ final class MonitoringViews {
             @Nullable Long processId,
             @Nullable SessionSummary session) {}
 
-    private record ListedLock(LockStatus status, @Nullable Long processId, @Nullable SessionSummary session) {}
+    private record ListedLock(
+            LockStatus status,
+            @Nullable Long processId,
+            @Nullable SessionSummary session) {}
 
     private record Node(
             NodeStatus status,
@@ -182,7 +185,10 @@ final class MonitoringViews {
     }
 
     private ViewBuilder<?> locks() {
-        return view("tarn_locks", scan -> Stream.ofNullable(database).flatMap(db -> listLocks(db, scan.services().sessions())))
+        return view(
+                        "tarn_locks",
+                        scan -> Stream.ofNullable(database)
+                                .flatMap(db -> listLocks(db, scan.services().sessions())))
                 .text("object", lock -> lock.status.object())
                 .text("kind", lock -> displayName(lock.status.kind()))
                 .text("mode", lock -> displayName(lock.status.mode()))
