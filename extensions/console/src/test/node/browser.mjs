@@ -233,6 +233,7 @@ const scenarios = {
     }
     await run('DELETE FROM invoice WHERE number % 2 = 0', 'Analyze');
     await see('.plan li li', /Seq Scan.*1,250 rows[\d.,]+ m?s/);
+    assert.doesNotMatch(await page.textContent('.plan'), /\$\d/);
     const bars = await page.$$eval('.plan progress', all => all.map(bar => bar.position));
     assert.ok(bars[0] === 1 && bars.at(-1) > 0 && bars.at(-1) < 1, String(bars));
     await run(`SELECT (SELECT count(*) FROM generate_series(g, 1) s) FROM generate_series(1, 999) g`, 'Analyze');
@@ -526,6 +527,7 @@ const scenarios = {
     await see('.step small', 'online_ddl stays require');
     await sql('TABLE edited');
     await see('.migration:first-child', /^committed.*CREATE TABLE edited/s);
+    assert.doesNotMatch((await texts('.migration summary'))[0], /online_ddl/);
     assert.equal(await page.locator('.migration').count(), 3);
   },
 
@@ -706,7 +708,7 @@ const scenarios = {
     assert.equal(await sql('SELECT n FROM t'), '1');
   },
 
-  /** TarnAutoConfigurationTest runs this on the console of a Spring Boot application, after Flyway has run. */
+  /** ConsoleBrowserTest in extensions/spring-boot runs this in an application, after Flyway has created a table. */
   async springBoot() {
     await start();
     await open('Migrations');

@@ -91,10 +91,11 @@ final class MigrationRun {
     }
 
     /**
-     * Runs the statements until the first error. If the session has {@code online_ddl = require}, it stays so. The caller
-     * must then close the connection, and call {@link #end}.
+     * Runs the statements until the first error. If the session starts with {@code online_ddl = require}, it keeps it.
+     * The caller must then close the connection, and call {@link #end}.
      */
     void execute(Statement statement) {
+        boolean required = false;
         for (int i = 0; i < steps.size(); i++) {
             Step step = script.steps().get(i);
             try {
@@ -104,12 +105,14 @@ final class MigrationRun {
                 if (i == 0 || step.transaction() != script.steps().get(i - 1).transaction()) {
                     statement.execute("SET application_name = '" + historyName(step) + "'");
                 }
-                boolean guardsMode = MAY_SET_MODE.matcher(step.text()).find() && requiresOnline(statement);
+                if (i == 0) {
+                    required = requiresOnline(statement);
+                }
                 if (script.implicit() && !inTransaction(statement)) {
                     statement.execute("BEGIN");
                 }
                 execute(step, steps.get(i), statement);
-                if (guardsMode && !requiresOnline(statement)) {
+                if (required && MAY_SET_MODE.matcher(step.text()).find() && !requiresOnline(statement)) {
                     statement.execute("SET online_ddl = require");
                     addNotices(
                             steps.get(i),

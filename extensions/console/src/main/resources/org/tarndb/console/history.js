@@ -6,6 +6,7 @@ import { button, byId, count, duration, element, number, onClick, shorten, size 
 export const STATUS_STYLES = {
   committed: 'online', failed: 'error', running: 'instant', started: 'instant', unknown: 'warning',
 };
+const PREAMBLE = /^(begin|start|set|show|commit|end)\b|\bDISABLE TRIGGER USER$/i;
 const PAGE_ROWS = 10;
 const rows = new Map();
 let limit = PAGE_ROWS;
@@ -27,7 +28,7 @@ function historyRow(id, onUndo) {
       const statements = JSON.parse(row.statements) ?? [];
       badge.className = `badge ${STATUS_STYLES[row.outcome] ?? ''}`;
       set(badge, row.outcome);
-      const work = statements.filter(text => !/^(begin|start|set|commit|end)\b|\bDISABLE TRIGGER USER$/i.test(text));
+      const work = statements.filter(text => !PREAMBLE.test(text));
       set(title, shorten(work.join('; '), 200));
       set(script, statements.map(text => `${text};`).join('\n'));
       set(facts, [`Migration ${id} by ${row.user_name}`, time(row.started), count(statements.length, 'statement'),

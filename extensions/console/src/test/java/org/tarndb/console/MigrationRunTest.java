@@ -156,6 +156,17 @@ class MigrationRunTest extends ConsoleFixture {
     }
 
     @Test
+    void scriptCanChangeModeFreelyIfBlockingIsAllowed() throws Exception {
+        String session = open();
+        call(
+                "migrate",
+                session,
+                "SET online_ddl = require; SET online_ddl = off; UPDATE t SET id = length(current_setting('online_ddl'))");
+        awaitStatuses(session);
+        assertEquals("3", sql(IDS));
+    }
+
+    @Test
     void keepsNoticesOfFailedStatement() throws Exception {
         String session = open();
         call("migrate", session, "DO $$BEGIN RAISE NOTICE 'row 7'; RAISE 'bad row'; END$$");
