@@ -329,6 +329,9 @@ const scenarios = {
     await see('.diagram text', 'other.team');
     assert.ok(await page.getAttribute('.diagram', 'height') < 1200);
     await screenshot('schema-large');
+    await page.getByLabel('Filter tables').fill('');
+    await page.setViewportSize({ width: 380, height: 800 });
+    assert.ok((await page.locator('#details').boundingBox()).y < 600);
   },
 
   async migrations() {
@@ -415,6 +418,7 @@ const scenarios = {
   /** A reload or a lost connection at each step. Each migration adds 1 to n. */
   async interruptions() {
     await sql('ALTER TABLE t ADD n int DEFAULT 0; CREATE TABLE log (n int)');
+    await sql('CREATE USER ada; CREATE SCHEMA AUTHORIZATION ada');
     const writer = await connect();
     await startForwarded();
     let columns = 0;
@@ -497,6 +501,10 @@ const scenarios = {
     await startBlocked(migration());
     await restart();
     await see('#migration-notes', 'has none yet');
+    const name = await sql("SELECT application_name FROM information_schema.tarn_migrations WHERE outcome = 'running'");
+    const namesake = await connect();
+    await namesake(`SET SESSION AUTHORIZATION ada; SET application_name = '${name}'; SET online_ddl = prefer`);
+    await namesake('BEGIN; CREATE TABLE ada.trial (); ROLLBACK');
     assert.match(await page.textContent('#verdict'), /not known/);
     await see('#waits td', /tarn, billing, process \d+, idle/);
     await page.locator('#waits button').click();
@@ -506,7 +514,8 @@ const scenarios = {
 
   async undo() {
     await sql("ALTER TABLE t ADD name text DEFAULT 'one'; INSERT INTO t VALUES (2, 'two')");
-    const names = () => sql("SELECT string_agg(name, ' ' ORDER BY id) FROM t");
+    await sql('INSERT INTO t SELECT generate_series(3, 5000)'); // On a small table, no statement counts as blocking.
+    const names = () => sql("SELECT string_agg(name, ' ' ORDER BY id) FROM t WHERE id <= 2");
     await start();
     await open('Migrations');
     await migrate('ALTER TABLE t ADD n int; INSERT INTO t VALUES (1)', 'Run migration', /^failed$/);
@@ -735,6 +744,11 @@ const scenarios = {
     await see('#statements-page h2 code', text);
     assert.match(await page.textContent('#statements-page .card'), /Key ?Lookup/i);
     await colorSchemes();
+
+    // The server freezes, and the page's clock runs fast.
+    await page.route('**/api/run', () => {});
+    await page.evaluate(() => { performance.now = (millis => () => millis += 5000)(performance.now()); });
+    await see('body.stale #problem', 'does not answer');
   },
 
   async readOnly() {

@@ -121,7 +121,8 @@ async function askHistory(name, last) {
   // Any user can choose an application name.
   const [row] = await select(`
     SELECT outcome, error_code AS state, error_message AS message FROM information_schema.tarn_migrations
-    WHERE application_name = ${literal(name)} AND user_name = session_user ORDER BY id DESC LIMIT 1`);
+    WHERE application_name = ${literal(name)} AND user_name = session_user
+    ORDER BY outcome <> 'running', outcome = 'committed', id LIMIT 1`); // REINDEX has an entry for each index.
   if (row && row.outcome !== 'running') return row;
   // The history omits a transaction that only changes a few rows, but the error of its commit has its ID.
   const id = last.error?.hint?.match(/tarn_transaction_status\('([\d-]+)'\)/)?.[1];
@@ -157,7 +158,8 @@ export async function findRepetition({ steps }) {
     ...(await call('applied')).transactions,
     ...await select(`
       SELECT application_name AS name, outcome FROM information_schema.tarn_migrations
-      WHERE application_name LIKE 'console % %'`)];
+      WHERE application_name LIKE 'console % %'
+        AND (user_name = session_user OR outcome IN ('running', 'committed'))`)];
   for (const group of transactions({ steps })) {
     const step = group.find(other => isWork(other) && !other.undone);
     const runs = known.filter(({ name }) => name.startsWith(`console ${step?.fingerprint} `));

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.tarndb.storage.testkit.ExternalPrograms;
 
 /**
@@ -31,6 +32,7 @@ class BrowserTest {
     }
 
     @Test
+    @Timeout(600)
     void passesScenarios() throws Exception {
         List<String> command = ExternalPrograms.command(
                 "node",
@@ -47,7 +49,7 @@ class BrowserTest {
                         " ", scenario, start(url, readOnly), start(readOnly ? url("other-database") : url, false)));
             }
         }
-        System.out.println(ExternalPrograms.run(command, Duration.ofMinutes(5)));
+        System.out.println(ExternalPrograms.run(command, Duration.ofMinutes(10)));
     }
 
     private static String url(String name) {
