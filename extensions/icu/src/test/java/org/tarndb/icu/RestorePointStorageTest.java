@@ -1,4 +1,4 @@
-package org.tarndb.jdbc;
+package org.tarndb.icu;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
