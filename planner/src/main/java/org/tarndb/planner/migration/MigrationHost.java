@@ -18,6 +18,7 @@ import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
@@ -43,8 +44,8 @@ public interface MigrationHost {
     /** Sends a warning, even during a replay. */
     void warn(String message);
 
-    /** Adds the transaction to the history of migrations, unless it is there. */
-    void record();
+    /** Adds the transaction to the history of migrations, unless it is there, with a commit of some durability. */
+    void record(Durability durability);
 
     // The transaction
 

@@ -26,6 +26,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.Transaction;
@@ -496,7 +497,7 @@ public final class SessionMigration implements MigrationSession {
     @Override
     public void beforeChange() {
         if (isRecording()) {
-            host.record();
+            host.record(Durability.DEFAULT);
         }
     }
 
@@ -513,7 +514,7 @@ public final class SessionMigration implements MigrationSession {
                                 (required.privilege() == Privilege.UPDATE || required.privilege() == Privilege.DELETE)
                                         && !required.object().name().isTemporary())
                 && isRecording()) {
-            host.record();
+            host.record(Durability.INTERVAL); // A batch then waits only for the sync of its own commit.
         }
     }
 

@@ -205,7 +205,9 @@ final class CommandSession implements SessionControl {
         TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) -> {
             Job job = transaction.migrations().startJob(sql, cancellation, limit(settings), origin(), attempt);
             if (job == null && transaction.migrations().hasChangedSharedSchema()) {
-                session.transaction().recorder().start(transaction, session.settings(), cancellation);
+                session.transaction()
+                        .recorder()
+                        .start(transaction, session.settings(), Durability.DEFAULT, cancellation);
             }
             return Optional.ofNullable(job);
         };
@@ -216,7 +218,9 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void recordMigration() {
-        session.transaction().recorder().start(session.transaction().writing(), session.settings(), cancellation());
+        session.transaction()
+                .recorder()
+                .start(session.transaction().writing(), session.settings(), Durability.DEFAULT, cancellation());
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.tarndb.planner.settings.SettingChanges;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
@@ -56,10 +57,10 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-    public void record() {
+    public void record(Durability durability) {
         session.transaction()
                 .recorder()
-                .start(writing(), settings(), currentContext().cancellation());
+                .start(writing(), settings(), durability, currentContext().cancellation());
     }
 
     @Override

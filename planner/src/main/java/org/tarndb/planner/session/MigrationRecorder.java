@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.MigrationEntry;
@@ -124,7 +125,11 @@ final class MigrationRecorder {
     }
 
     /** Starts the entry unless it exists, and makes the commit of the transaction, which may start later, complete it. */
-    void start(@Nullable Transaction transaction, SessionSettings settings, Cancellation cancellation) {
+    void start(
+            @Nullable Transaction transaction,
+            SessionSettings settings,
+            Durability durability,
+            Cancellation cancellation) {
         if (running == null) {
             if (statements.isEmpty()) { // A routine has set online_ddl.
                 statements.add(
@@ -135,7 +140,7 @@ final class MigrationRecorder {
             MigrationEntry.Origin described = originOf(settings, statements);
             // A literal may yet become a password, so only the end of the migration stores any.
             MigrationEntry.Origin first = withoutLiterals(described, setsPassword || described.hasSecrets());
-            running = database.migrations().start(first, cancellation);
+            running = database.migrations().start(first, durability, cancellation);
             origin = setsPassword ? first : described;
             running.setOrigin(origin);
         }

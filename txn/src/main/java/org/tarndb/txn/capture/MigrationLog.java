@@ -85,22 +85,27 @@ public final class MigrationLog {
         List<Long> ids = new ArrayList<>();
         long count = 0;
         long bytes = 0;
-        long rolledBack = 0;
         for (Cursor<byte[]> rows = rowsOf(version).cursor(KeyRange.all(), true); rows.next(); ) {
-            long id = ByteBuffer.wrap(rows.key()).getLong();
-            MigrationEntry entry = decode(rows.value());
-            if (entry.outcome() == MigrationEntry.Outcome.ROLLED_BACK && ++rolledBack > MAX_ROLLED_BACK) {
-                ids.add(id);
-                continue;
-            }
             bytes += rows.value().length;
-            if ((++count >= MAX_ENTRIES || bytes > MAX_BYTES)
-                    && version.catalog().restorePoints().stream().noneMatch(point -> point.migrationId() == id)
-                    && !entry.isRunning()) {
-                ids.add(id);
+            if (++count >= MAX_ENTRIES || bytes > MAX_BYTES) {
+                MigrationEntry entry = decode(rows.value());
+                if (!entry.isRunning()
+                        && version.catalog().restorePoints().stream()
+                                .noneMatch(point -> point.migrationId() == entry.id())) {
+                    ids.add(entry.id());
+                }
             }
         }
         return ids;
+    }
+
+    /** Returns the IDs of the rolled back migrations that leave no room for another one. */
+    public static List<Long> excessRolledBack(DatabaseVersion version) {
+        List<Long> ids = entries(version).stream()
+                .filter(entry -> entry.outcome() == MigrationEntry.Outcome.ROLLED_BACK)
+                .map(MigrationEntry::id)
+                .toList();
+        return ids.subList(0, Math.max(0, ids.size() + 1 - MAX_ROLLED_BACK));
     }
 
     /**

@@ -54,13 +54,13 @@ public final class MigrationHistory {
      * Commits the entry of a transaction's migration, so that a crash leaves a trace. If that commit rolls back, as on a
      * full disk, the migration can still continue, and its own commit adds the entry.
      */
-    public RunningMigration start(MigrationEntry.Origin origin, Cancellation cancellation) {
+    public RunningMigration start(MigrationEntry.Origin origin, Durability durability, Cancellation cancellation) {
         MigrationEntry entry = newEntry(origin, 0);
         RunningMigration migration = new RunningMigration(context, entry);
         List<CatalogChange> changes = startOf(entry);
         PendingCommit commit;
         try (Pin pin = context.stores.pin()) {
-            commit = context.pipeline.prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), Durability.DEFAULT, null);
+            commit = context.pipeline.prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), durability, null);
         }
         track(migration);
         try {
@@ -89,11 +89,15 @@ public final class MigrationHistory {
     private List<CatalogChange> startOf(MigrationEntry entry) {
         try (Pin pin = context.stores.pin()) {
             List<Long> excess = MigrationLog.excess(context.pipeline.tip());
-            CatalogChange start = change(entry, null, RestorePoint.Loss.NONE);
-            return excess.isEmpty()
-                    ? List.of(start)
-                    : List.of(start, new ForgetMigrations(excess, ForgetMigrations.Extent.ENTRY, null));
+            return withoutEntries(change(entry, null, RestorePoint.Loss.NONE), excess);
         }
+    }
+
+    /** Returns a change, followed by the removal of some entries. */
+    static List<CatalogChange> withoutEntries(CatalogChange change, List<Long> ids) {
+        return ids.isEmpty()
+                ? List.of(change)
+                : List.of(change, new ForgetMigrations(ids, ForgetMigrations.Extent.ENTRY, null));
     }
 
     CatalogChange change(MigrationEntry entry, @Nullable List<RestorePoint.Table> tables, RestorePoint.Loss loss) {

@@ -110,7 +110,7 @@ final class RetentionLimit {
             if (!excess.isEmpty()) {
                 pipeline.prepare(
                         Changes.ofCatalog(new ForgetMigrations(excess, ForgetMigrations.Extent.RESTORE_POINT, null)),
-                        Durability.DEFAULT,
+                        Durability.OFF, // If a crash loses it, the next measurement repeats it.
                         null);
                 released.set(true);
             }

@@ -119,7 +119,9 @@ public final class RunningMigration {
                     if (isKnown && version == context.pipeline.tip()) { // No commit of the migration is prepared.
                         entry = ended;
                     }
-                    return List.of(new CatalogChange.RecordMigration(ended));
+                    return MigrationHistory.withoutEntries(
+                            new CatalogChange.RecordMigration(ended),
+                            error == null ? MigrationLog.excessRolledBack(version) : List.of());
                 }
             } catch (TarnException e) {
                 return List.of(); // An unreadable history must not fail the transactions that repeat this.
