@@ -333,6 +333,29 @@ class UndoScriptTest {
     }
 
     @Test
+    void rejectsSecondUndoAfterFirstHasLostItsRestorePoint() throws SQLException {
+        run(writer, "CREATE TABLE u (a int); INSERT INTO u VALUES (1)");
+        migrate("DELETE FROM u");
+        String script = script();
+        run(session, script);
+        run(session, "SELECT tarn_purge_restore_points(2)");
+        assertFails("55000", "migration 2 has already undone", () -> run(session, script));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE u SET total = 0", "ALTER TABLE u DROP total"})
+    void acceptsNewRowsThatResembleDeletedOnes(String migration) throws SQLException {
+        run(writer, """
+                CREATE TABLE u (id int PRIMARY KEY, customer int, state text, total int DEFAULT 0);
+                INSERT INTO u SELECT id, id % 100, CASE id % 3 WHEN 0 THEN 'new' ELSE 'paid' END, id FROM t""");
+        migrate(migration);
+        run(writer, "DELETE FROM u WHERE id % 40 = 0; UPDATE u SET state = 'paid' WHERE id % 11 = 0");
+        undo("DELETE FROM u WHERE id = 3; INSERT INTO u VALUES (1303, 3, 'new')");
+        assertEquals(List.of("1169"), query("SELECT count(*) FROM u WHERE total = id"));
+        assertEquals(List.of("(1303,3,new,0)"), query("SELECT u::text FROM u WHERE total <> id"));
+    }
+
+    @Test
     void rejectsUndoThatAnotherOneHasOvertaken() throws SQLException {
         run(writer, "CREATE TABLE u (a int); INSERT INTO u VALUES (1)");
         migrate("DELETE FROM u");
@@ -347,6 +370,7 @@ class UndoScriptTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             CREATE TABLE u (id int) | ALTER TABLE u ADD v int | 55000
             ALTER TABLE t DROP b | GRANT SELECT ON t TO PUBLIC | 55000
+            ALTER TABLE t DROP c; ALTER TABLE t ADD n int POSITION 4 | SELECT | 0A000
             TRUNCATE log; INSERT INTO log VALUES (1), (2) | DELETE FROM log WHERE a = 2 | 55000
             ALTER TYPE e ADD VALUE 'c'; ALTER TYPE e RENAME VALUE 'a' TO 'b' | SELECT | 0A000
             """)
@@ -460,7 +484,29 @@ class UndoScriptTest {
         undo("SELECT");
         migrate("ALTER TABLE t DROP b");
         run(session, "ALTER TABLE t ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
-        assertFails("42501", "permission denied", this::script);
+        assertFails("42501", "row-level security applies", this::script);
+        migrate("ALTER TABLE t ADD d int");
+        assertFails("42501", "row-level security applies", this::script);
+        migrate("DROP TABLE t");
+        assertFails("42501", "had row-level security", this::script);
+    }
+
+    @Test
+    void namesNoDroppedObjectToOtherUsers() throws SQLException {
+        run(session, "CREATE ROLE other; CREATE TABLE secret (); CREATE VIEW secret_view AS SELECT");
+        run(session, "CREATE SCHEMA secret");
+        for (String object : List.of("TABLE secret", "VIEW secret_view", "SCHEMA secret")) {
+            migrate("DROP " + object);
+        }
+        run(session, "SET ROLE other");
+        for (int id = 1; id <= 3; id++) {
+            for (String call : List.of("tarn_undo(?)", "tarn_undo_verify(?)", "tarn_undo_start(?, '{}')")) {
+                String sql = "SELECT " + call.replace("?", Integer.toString(id));
+                SQLException error = assertThrows(SQLException.class, () -> query(sql), sql);
+                assertEquals("42501", error.getSQLState(), sql);
+                assertFalse(String.valueOf(error.getMessage()).contains("secret"), error.getMessage());
+            }
+        }
     }
 
     @Test

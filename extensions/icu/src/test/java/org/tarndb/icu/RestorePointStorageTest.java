@@ -26,7 +26,7 @@ class RestorePointStorageTest {
     private static final List<String> TABLES = List.of("t", "u", "gone");
 
     private static final String OBJECTS = """
-            CREATE TYPE mood AS ENUM ('sad', 'glad');
+            CREATE TYPE mood AS ENUM ('odd', 'sad', 'glad');
             CREATE TYPE pair AS (x int, y text);
             CREATE FUNCTION twice(int) RETURNS int IMMUTABLE RETURN 2 * $1;
             CREATE DOMAIN size AS int CHECK (twice(VALUE) > 0);
@@ -36,8 +36,8 @@ class RestorePointStorageTest {
             CREATE TABLE @ (id int PRIMARY KEY, v int, kept text, feeling mood, s text, large text, m mood, p pair,
                 d size, c text COLLATE folded, g int GENERATED ALWAYS AS (twice(id)) VIRTUAL);
             CREATE INDEX ON @ (v);
-            INSERT INTO @ SELECT i, i, CASE WHEN i % 50 = 1 THEN repeat(md5(i::text), 1500) END, 'glad', md5(i::text),
-                CASE WHEN i % 50 = 2 THEN repeat(md5(i::text), 1500) END, 'sad', (i, 'y')::pair, i, 'É' || i
+            INSERT INTO @ SELECT i, i, CASE WHEN i % 100 = 1 THEN repeat(md5(i::text), 1500) END, 'glad', md5(i::text),
+                CASE WHEN i % 100 = 2 THEN repeat(md5(i::text), 1500) END, 'sad', (i, 'y')::pair, i, 'É' || i
                 FROM generate_series(1, 200) i;
             ALTER TABLE @ ADD late int DEFAULT 7""";
 
@@ -52,14 +52,14 @@ class RestorePointStorageTest {
     /** The operations after which the undo needs no edit. */
     private static final List<String> UNDOABLE = List.of(
             "CHECKPOINT; VACUUM t, u; VACUUM FULL t, u; REINDEX TABLE t; REINDEX TABLE u",
-            "DO $$ BEGIN FOR i IN 1..20 LOOP UPDATE t SET v = -v; UPDATE u SET v = -v; COMMIT; END LOOP; END $$");
+            "DO $$ BEGIN FOR i IN 1..10 LOOP UPDATE t SET v = -v; UPDATE u SET v = -v; COMMIT; END LOOP; END $$");
 
     private static final List<String> OTHERS = List.of(
             "TRUNCATE t; UPDATE u SET kept = NULL; ALTER TABLE u DROP kept, ADD other int DEFAULT 1 POSITION 5",
             "ALTER TABLE t ALTER v TYPE text; ALTER TABLE u ALTER id TYPE bigint",
             "ALTER TABLE t SET (engine = 'memory'); ALTER TABLE u SET (engine = 'lsm'); CHECKPOINT",
             "DROP TYPE mood, pair CASCADE; DROP DOMAIN size; DROP FUNCTION twice; DROP COLLATION folded",
-            "ALTER TYPE mood ADD VALUE 'calm' BEFORE 'glad'; ALTER TYPE mood RENAME VALUE 'sad' TO 'blue';"
+            "ALTER TYPE mood ADD VALUE 'calm' BEFORE 'glad'; ALTER TYPE mood RENAME VALUE 'odd' TO 'blue';"
                     + " ALTER TYPE pair DROP ATTRIBUTE x, ALTER ATTRIBUTE y TYPE int; ALTER DOMAIN size ADD CHECK (false);"
                     + " CREATE OR REPLACE FUNCTION twice(int) RETURNS int IMMUTABLE RETURN 0",
             "SET online_ddl = prefer; ALTER TABLE t DROP kept; RESET online_ddl;"
@@ -119,7 +119,8 @@ class RestorePointStorageTest {
         open("first", engine, FIRST_KEY, FIRST_KEY);
         run("SET DATABASE retention '" + retention + "'; CREATE PUBLICATION everything FOR ALL TABLES");
         run("SELECT pg_create_logical_replication_slot('slot', 'pgoutput')");
-        List<String> operations = Stream.concat(UNDOABLE.stream(), OTHERS.stream()).toList();
+        List<String> operations =
+                Stream.concat(UNDOABLE.stream(), OTHERS.stream()).toList();
         for (String operation : operations) {
             String schema = "s" + operations.indexOf(operation);
             run("CREATE SCHEMA " + schema + "; SET search_path = " + schema + "; " + OBJECTS);

@@ -29,7 +29,7 @@ public interface SessionCatalog {
     String undoScript(@Nullable Long migrationId, EvaluationContext context);
 
     /** Throws FEATURE_NOT_SUPPORTED unless the transaction has restored the definitions that a migration changed. */
-    void verifyUndo(long migrationId);
+    void verifyUndo(long migrationId, EvaluationContext context);
 
     /** Throws if some objects have been altered since a migration, or, until the commit, a later one writes its tables. */
     void startUndo(long migrationId, List<String> objects, EvaluationContext context);

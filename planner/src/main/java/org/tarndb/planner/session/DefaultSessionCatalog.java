@@ -91,7 +91,8 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
 
     @Override
     public void startUndo(long migrationId, List<String> objects, EvaluationContext context) {
-        UndoneMigration undone = UndoneMigration.find(engine.database(), migrationId);
+        UndoneMigration undone = findAuthorized(migrationId, context);
+        undone.requireNotUndone(engine.database());
         checkUntilCommit(
                 List.of(migrationId),
                 (version, cancellation) -> undone.requireLast(engine.database(), version.catalog()),
@@ -119,9 +120,19 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     }
 
     @Override
-    public void verifyUndo(long migrationId) {
-        UndoneMigration.find(engine.database(), migrationId)
-                .verify(transaction.views().sharedCatalog(), this);
+    public void verifyUndo(long migrationId, EvaluationContext context) {
+        findAuthorized(migrationId, context).verify(transaction.views().sharedCatalog(), this);
+    }
+
+    /** Returns a migration that the user may undo, whatever the transaction has already changed. */
+    private UndoneMigration findAuthorized(long migrationId, EvaluationContext context) {
+        UndoneMigration undone = UndoneMigration.find(engine.database(), migrationId);
+        UndoScript.authorize(
+                undone,
+                new Authorizer(
+                        transaction.views().sharedCatalog(), user(context).userId()),
+                this);
+        return undone;
     }
 
     /**

@@ -20,7 +20,9 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
@@ -49,7 +51,8 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     /**
      * A table with rows.
      *
-     * @param traits the sets of columns by which a row is recognized under another key: all others, and each unique key
+     * @param traits the sets of columns by which a row is recognized under another key: all others if they {@linkplain
+     *     #areOthersDistinct tell the rows apart}, and each unique key
      */
     private record Leaf(@Nullable StoredRows before, StoredRows after, List<List<Integer>> traits) {
         Change changeOf(byte[] key, byte[] migrated) {
@@ -72,6 +75,9 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     private final TableDef root;
     private final Scope scope;
     private final List<Leaf> leaves = new ArrayList<>();
+
+    /** Whether no sampled rows are equal apart from their keys. Otherwise, a new row like a deleted one is ordinary. */
+    private final boolean areOthersDistinct;
 
     /** The rows that the previous call has seen. */
     private Map<Long, StoredRows> checked = new HashMap<>();
@@ -122,6 +128,20 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                 checked.put(table.id(), migrated);
             }
         }
+        this.areOthersDistinct = this.scope == Scope.DAMAGED && areOthersDistinct(leaves);
+    }
+
+    private static boolean areOthersDistinct(List<Leaf> leaves) {
+        Set<Long> seen = new HashSet<>();
+        for (Leaf leaf : leaves) {
+            Cursor<byte[]> row = leaf.after.data().rows().uncachedCursor(KeyRange.all());
+            while (seen.size() < RowChanges.SAMPLE_ROWS && row.next()) {
+                if (!seen.add(leaf.after.hash(row.value(), leaf.after.table(), leaf.traits.get(0)))) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private static List<Integer> storedColumns(TableDef table) {
@@ -249,10 +269,10 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     }
 
     /** Returns a hash for each trait of a row, except for the unique keys that have a null. */
-    private static List<Long> hashes(Leaf leaf, StoredRows version, byte[] row) {
+    private List<Long> hashes(Leaf leaf, StoredRows version, byte[] row) {
         TableDef table = leaf.after.table();
         List<Long> hashes = new ArrayList<>();
-        for (int i = 0; i < leaf.traits.size(); i++) {
+        for (int i = areOthersDistinct ? 0 : 1; i < leaf.traits.size(); i++) {
             List<Integer> trait = leaf.traits.get(i);
             if (i == 0
                     || Lists.noneMatch(

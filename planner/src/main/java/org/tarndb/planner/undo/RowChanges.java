@@ -25,8 +25,8 @@ import org.tarndb.storage.type.SqlType;
  * Values of different types are equal if their text is.
  */
 final class RowChanges {
-    /** The number of rows that must differ in the unchanged columns. */
-    private static final int SAMPLE_ROWS = 10_000;
+    /** The number of rows that must differ in some columns for these to count as identifying a row. */
+    static final int SAMPLE_ROWS = 10_000;
 
     /** A column that both versions have, and that was not generated before the migration. */
     record Pair(int beforeOrdinal, ColumnDef before, int afterOrdinal, ColumnDef after) {

@@ -91,6 +91,13 @@ final class TableUndo {
         }
     }
 
+    /** Returns whether a new column has the number of a dropped one with stored values, and so passes for it. */
+    boolean hasReplacedColumn() {
+        return Lists.anyMatch(
+                rows.pairs,
+                pair -> !pair.after().isGenerated() && after.ordinalOfSameColumn(before, pair.beforeOrdinal()) < 0);
+    }
+
     private boolean isConverted(Pair pair) {
         return drops.converts(ObjectAddress.column(after, pair.afterOrdinal()));
     }

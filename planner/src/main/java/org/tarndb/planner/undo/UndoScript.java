@@ -38,6 +38,7 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
 
 /**
@@ -100,11 +101,28 @@ public final class UndoScript {
      */
     public static String of(
             UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
+        return authorized(migration, user, session, cancellation).write();
+    }
+
+    /**
+     * Throws INSUFFICIENT_PRIVILEGE unless a user may change the definitions that the script changes, and read its
+     * tables. Reads no rows.
+     */
+    public static void authorize(UndoneMigration migration, Authorizer user, SessionCatalog session) {
+        if (!user.isAdministrator()) {
+            UndoneMigration withoutRows =
+                    new UndoneMigration(migration.entry(), migration.point(), DatabaseVersion.empty());
+            UndoScript unused = authorized(withoutRows, user, session, Cancellation.never());
+        }
+    }
+
+    private static UndoScript authorized(
+            UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
         UndoScript undo = new UndoScript(migration, user, session);
         migration.point().tableIds().forEach(id -> migration.requireReader(id, user)); // Before any row is read
         undo.plan(cancellation);
-        undo.authorize();
-        return undo.write();
+        undo.requirePrivileges();
+        return undo;
     }
 
     private boolean isKept(long id) {
@@ -197,22 +215,15 @@ public final class UndoScript {
                                 && definition.subject().id() == tableId);
     }
 
-    private void authorize() {
-        for (long id : affected) {
-            Catalog catalog = migration.newestWith(id, user);
-            SchemaObject object = Objects.requireNonNull(catalog.object(id));
-            if (!user.inherits(catalog.ownerOf(object))) {
-                throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of " + object.describe());
-            }
-        }
-        for (Definition definition : Lists.concat(surplus, List.copyOf(missing))) {
-            ObjectAddress schema = definition.subject();
-            Catalog catalog =
-                    user.catalog().contains(schema) ? user.catalog() : after.contains(schema) ? after : before;
-            if (schema.id() == 0 && !user.inherits(catalog.access().acl(schema).owner())) {
-                throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of schema " + schema.name());
-            }
-        }
+    private void requirePrivileges() {
+        affected.forEach(id -> migration.requireOwner(id, user));
+        Stream.concat(surplus.stream(), missing.stream())
+                .map(Definition::subject)
+                .filter(subject -> subject.id() == 0)
+                .forEach(schema -> migration.requireOwner(schema, user));
+        tables.values().stream()
+                .filter(TableUndo::usesRows)
+                .forEach(table -> migration.requireReader(table.rows.before.id(), user));
     }
 
     private String write() {
@@ -318,6 +329,15 @@ public final class UndoScript {
                 refuse(
                         "Add the statements that give the labels their earlier names, and delete the next statement.",
                         "it has both added and renamed labels of " + type.describe());
+            }
+        }
+        for (TableUndo table : tables.values()) {
+            if (table.hasReplacedColumn()) {
+                refuse(
+                        "Add the statements that restore the dropped column, in place of those that rename the new one,"
+                                + " and delete the next statement.",
+                        "it has added a column at the position of one that it has dropped from "
+                                + table.rows.after.describe());
             }
         }
         boolean hasLargeObjects = migration.point().tableIds().stream()

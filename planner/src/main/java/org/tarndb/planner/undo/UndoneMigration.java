@@ -22,8 +22,10 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RowSecurity;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -104,17 +106,51 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     /** Throws INSUFFICIENT_PRIVILEGE unless a user may read all rows of a table. */
     void requireReader(long tableId, Authorizer user) {
         Catalog catalog = newestWith(tableId, user);
-        if (catalog.object(tableId) instanceof TableDef table
-                && !(catalog == user.catalog()
-                        ? user.canReadAll(table)
-                        : user.isAdministrator()
-                                || (user.inherits(catalog.ownerOf(table))
-                                        && !RowSecurity.of(table).enabled()))) {
+        if (user.isAdministrator() || !(catalog.object(tableId) instanceof TableDef table)) {
+            return;
+        }
+        if (catalog != user.catalog()) {
+            requireOwner(tableId, user);
+            if (RowSecurity.of(table).enabled()) {
+                throw denied("The dropped " + table.describe() + " had row-level security.")
+                        .withHint("Run the undo as an administrator.");
+            }
+        } else if (!user.has(table, Privilege.SELECT)) {
             throw Authorizer.denied(table);
+        } else if (!user.canReadAll(table)) {
+            throw denied("The undo must read all rows of " + table.describe() + ", but row-level security applies.")
+                    .withHint("Run the undo as an administrator, or as an owner with BYPASSRLS.");
         }
     }
 
-    Catalog newestWith(long id, Authorizer user) {
+    /** Throws INSUFFICIENT_PRIVILEGE unless a user owns an object. The error names no dropped object. */
+    void requireOwner(long id, Authorizer user) {
+        Catalog catalog = newestWith(id, user);
+        SchemaObject object = Objects.requireNonNull(catalog.object(id));
+        requireOwner(catalog.ownerOf(object), catalog == user.catalog() ? object.describe() : null, user);
+    }
+
+    /** Acts like {@link #requireOwner(long, Authorizer)} for a schema. */
+    void requireOwner(ObjectAddress schema, Authorizer user) {
+        boolean exists = user.catalog().contains(schema);
+        Catalog catalog = exists ? user.catalog() : after().contains(schema) ? after() : before();
+        requireOwner(catalog.access().acl(schema).owner(), exists ? "schema " + schema.name() : null, user);
+    }
+
+    private void requireOwner(long ownerId, @Nullable String name, Authorizer user) {
+        if (!user.inherits(ownerId)) {
+            throw name == null
+                    ? denied("It has affected a dropped object of another owner.")
+                    : new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of " + name);
+        }
+    }
+
+    private TarnException denied(String detail) {
+        return new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied to undo migration " + entry.id())
+                .withDetail(detail);
+    }
+
+    private Catalog newestWith(long id, Authorizer user) {
         return user.catalog().object(id) != null ? user.catalog() : after().object(id) != null ? after() : before();
     }
 
@@ -205,6 +241,31 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         }
     }
 
+    /** Throws OBJECT_NOT_IN_STATE if an undo is in effect that {@link #requireLast} misses, as it has no restore point. */
+    public void requireNotUndone(Database database) {
+        List<MigrationEntry> entries = database.migrations().entries();
+        long undoId = undoInEffect(entries, entry);
+        if (undoId != 0 && database.migrations().restorePoint(undoId) == null) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, alreadyUndone(undoId));
+        }
+    }
+
+    /** Returns the ID of a migration that has undone another and has not been undone itself, or 0. */
+    private static long undoInEffect(List<MigrationEntry> entries, MigrationEntry undone) {
+        return entries.stream()
+                .filter(other -> other.csn() > undone.csn()
+                        && !other.isEmpty()
+                        && undoneBy(other) == undone.id()
+                        && undoInEffect(entries, other) == 0)
+                .mapToLong(MigrationEntry::id)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private String alreadyUndone(long undoId) {
+        return refusal("migration " + undoId + " has already undone it");
+    }
+
     private void requireKnown(TableDef table, boolean isKnown) {
         requireUnaltered(isKnown ? List.of() : List.of(table.describe()));
     }
@@ -230,11 +291,10 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         if (!inEffect.isEmpty()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    refusal(
-                            undoneBy(database, inEffect.getLast().migrationId()) == entry.id()
-                                    ? "migration " + inEffect.getLast().migrationId() + " has already undone it"
-                                    : "the later migration "
-                                            + inEffect.getFirst().migrationId() + " has changed the same tables"));
+                    undoneBy(database, inEffect.getLast().migrationId()) == entry.id()
+                            ? alreadyUndone(inEffect.getLast().migrationId())
+                            : refusal("the later migration "
+                                    + inEffect.getFirst().migrationId() + " has changed the same tables"));
         }
     }
 
@@ -256,7 +316,13 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     private static long undoneBy(Database database, long id) {
         return database.migrations().entries().stream()
                 .filter(other -> other.id() == id)
-                .flatMap(other -> other.origin().statements().stream())
+                .mapToLong(UndoneMigration::undoneBy)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private static long undoneBy(MigrationEntry undo) {
+        return undo.origin().statements().stream()
                 .flatMap(sql -> START_CALL.matcher(sql).results())
                 .mapToLong(call -> Long.parseLong(call.group(1)))
                 .findFirst()

@@ -426,6 +426,24 @@ class RestorePointTest {
         check("error 22023", "SET DATABASE restore_point_retention '-1 day'");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, error 72000, 0", "1, -1, 820"})
+    void undoIsAtomicIfRestorePointExpires(int remaining, String outcome, int sum) {
+        create();
+        run("UPDATE t SET v = 0 ONLINE");
+        List<String> script = new ArrayList<>();
+        perform(() -> script.addAll(
+                List.of(client.value("SELECT tarn_undo()").toString().split(";\n", 0))));
+        int end = script.size() - remaining;
+        run(script.subList(0, end).toArray(String[]::new));
+        pass(TimeUnit.DAYS, 1);
+        assertEquals(List.of(), engine.database().confirmedVersion().catalog().restorePoints());
+        perform(() -> new Client(engine).run("VACUUM FULL"));
+        check(outcome, script.get(end));
+        run("ROLLBACK");
+        check("[[" + sum + "]]", "SELECT sum(v) FROM t");
+    }
+
     @Test
     void sharesRunsAndObeysSpaceLimits() {
         create();

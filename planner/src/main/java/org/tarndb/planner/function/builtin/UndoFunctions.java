@@ -46,7 +46,7 @@ final class UndoFunctions implements FunctionLibrary {
                         "tarn_undo_verify(id bigint) -> boolean",
                         "Fails unless the definitions that a migration changed have their earlier form.",
                         a -> {
-                            services(a).catalog().verifyUndo(a.integer(0));
+                            services(a).catalog().verifyUndo(a.integer(0), a.context());
                             return true;
                         })
                 .stable();
