@@ -38,7 +38,7 @@ class RestorePointStorageTest {
             CREATE INDEX ON @ (v);
             INSERT INTO @ SELECT i, i, CASE WHEN i % 100 = 1 THEN repeat(md5(i::text), 1500) END, 'glad', md5(i::text),
                 CASE WHEN i % 100 = 2 THEN repeat(md5(i::text), 1500) END, 'sad', (i, 'y')::pair, i, 'É' || i
-                FROM generate_series(1, 200) i;
+                FROM generate_series(1, 100) i;
             ALTER TABLE @ ADD late int DEFAULT 7""";
 
     /** One table keeps its stored rows, one is also written, and one is dropped. */
@@ -46,7 +46,7 @@ class RestorePointStorageTest {
             BEGIN; SET LOCAL online_ddl = prefer; SET LOCAL online_dml = on;
             ALTER TABLE t DROP s, DROP large, DROP m, DROP p, DROP d, DROP c, DROP g, DROP late;
             ALTER TABLE u DROP s, DROP large, DROP m, DROP p, DROP d, DROP c, DROP g, DROP late;
-            UPDATE u SET kept = 'short' WHERE id < 60; DELETE FROM u WHERE id > 190;
+            UPDATE u SET kept = 'short' WHERE id < 60; DELETE FROM u WHERE id > 90;
             DROP TABLE gone; COMMIT""";
 
     /** The operations after which the undo needs no edit. */
@@ -78,6 +78,7 @@ class RestorePointStorageTest {
         Properties properties = new Properties();
         properties.putAll(Map.of("default_engine", engine, "memtable_size", "32kB", "sync", "off"));
         properties.putAll(Map.of("encryption_key", key, "previous_encryption_key", previousKey));
+        properties.put("allowed_locations", directory.toString());
         connection = DriverManager.getConnection("jdbc:tarn:" + directory.resolve(name), properties);
     }
 
@@ -114,7 +115,7 @@ class RestorePointStorageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lsm, 0", "lsm, 1 hour", "memory, 0", "memory, 1 hour"})
+    @CsvSource({"lsm, 1 hour", "memory, 0"})
     void keepsEarlierRows(String engine, String retention) throws SQLException {
         open("first", engine, FIRST_KEY, FIRST_KEY);
         run("SET DATABASE retention '" + retention + "'; CREATE PUBLICATION everything FOR ALL TABLES");

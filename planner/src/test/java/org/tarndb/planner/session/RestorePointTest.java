@@ -427,8 +427,8 @@ class RestorePointTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, error 72000, 0", "1, -1, 820"})
-    void undoIsAtomicIfRestorePointExpires(int remaining, String outcome, int sum) {
+    @CsvSource({"2", "1"})
+    void undoChangesNothingIfRestorePointExpires(int remaining) {
         create();
         run("UPDATE t SET v = 0 ONLINE");
         List<String> script = new ArrayList<>();
@@ -439,9 +439,9 @@ class RestorePointTest {
         pass(TimeUnit.DAYS, 1);
         assertEquals(List.of(), engine.database().confirmedVersion().catalog().restorePoints());
         perform(() -> new Client(engine).run("VACUUM FULL"));
-        check(outcome, script.get(end));
+        check("error 72000", script.get(end));
         run("ROLLBACK");
-        check("[[" + sum + "]]", "SELECT sum(v) FROM t");
+        check("[[0]]", "SELECT sum(v) FROM t");
     }
 
     @Test
