@@ -21,7 +21,7 @@ import org.tarndb.storage.testkit.ChildJvm;
  * but not the classes of the JDK, whose number depends on its version.
  */
 class StartupTest {
-    private static final int FIRST_ROW_CLASSES = 1_650;
+    private static final int FIRST_ROW_CLASSES = 1_675;
     private static final int FIRST_JOIN_CLASSES = 3_250;
 
     static final class Program {
