@@ -2,10 +2,10 @@ package org.tarndb.storage.checkpoint;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
@@ -77,16 +77,18 @@ public final class Checkpoint {
     private final DatabaseVersion version;
     private final byte[] properties;
     private final @Nullable Base base;
-    private final List<Run> runs = new ArrayList<>();
+    private final List<Run> runs;
 
     Checkpoint(long sequence, DatabaseVersion version, byte[] properties, @Nullable Base base) {
         this.sequence = sequence;
         this.version = version;
         this.properties = properties.clone();
         this.base = base;
+        Set<Run> distinct = new LinkedHashSet<>(); // A table shares runs with its retained versions.
         for (NamedStore named : ownStores()) {
-            runs.addAll(named.store().runs());
+            distinct.addAll(named.store().runs());
         }
+        this.runs = List.copyOf(distinct);
     }
 
     /** Creates a checkpoint that belongs to no directory. The version must have no frozen memtables. */
@@ -138,9 +140,9 @@ public final class Checkpoint {
         return properties.clone();
     }
 
-    /** Returns the runs that the manifest refers to. A later compaction of the version does not change them. */
+    /** Returns the runs that the manifest refers to, each once. A later compaction of the version does not change them. */
     public List<Run> runs() {
-        return Collections.unmodifiableList(runs);
+        return runs;
     }
 
     /** Returns the total size of the runs. */

@@ -3,7 +3,6 @@ package org.tarndb.storage.checkpoint;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -109,7 +108,7 @@ public final class CheckpointStore {
         Checkpoint checkpoint = Checkpoint.read(files, manifest(sequence), databaseId, sequence, runs, catalogs);
         obsolete.remove(manifest(sequence));
         keepBase(checkpoint);
-        for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
+        for (Run run : checkpoint.runs()) {
             if (!obsolete.remove(run.path())) {
                 throw FileErrors.missing(run.path(), "The latest checkpoint references this file.");
             }

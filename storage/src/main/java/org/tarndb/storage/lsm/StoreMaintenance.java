@@ -346,7 +346,8 @@ public final class StoreMaintenance implements AutoCloseable {
     }
 
     private void measureCopies(Checkpoint checkpoint, DatabaseVersion original) {
-        copiedBytes = checkpoint.sizeBytes() - checkpointedBytes - retainedBytes;
+        // A run that a shadow table shares counts twice in checkpointedBytes.
+        copiedBytes = Math.max(0, checkpoint.sizeBytes() - checkpointedBytes - retainedBytes);
         copiedHeapBytes = usageOf(original).memoryTableBytes();
     }
 
@@ -377,7 +378,7 @@ public final class StoreMaintenance implements AutoCloseable {
     /** Estimates the cost of the next checkpoint in bytes, which determines how large the journal may grow. */
     public long checkpointCostBytes() {
         long totalBytes = latestCheckpoint().map(Checkpoint::sizeBytes).orElse(0L);
-        return totalBytes - retainedBytes - checkpointedBytes + checkpointedBytes / LSM_COST_DIVISOR;
+        return Math.max(0, totalBytes - retainedBytes - checkpointedBytes) + checkpointedBytes / LSM_COST_DIVISOR;
     }
 
     /** Returns whether a checkpoint would free much disk space, as after DROP TABLE. Thread-safe. */

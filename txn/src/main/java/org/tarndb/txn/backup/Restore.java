@@ -2,7 +2,6 @@ package org.tarndb.txn.backup;
 
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,7 +86,7 @@ final class Restore {
                         Checkpoint.read(backup.manifest(), stores.directory(), FormatUpgrade::decodeCatalog);
                 job.totalBytes.addAndGet(checkpoint.sizeBytes()
                         + repository.archiveBytesAfter(backup.info().point()));
-                for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
+                for (Run run : checkpoint.runs()) {
                     stores.directory().reserveNumber(run.number());
                     job.download(backup, run, sorts, run.path(), true);
                 }
