@@ -315,7 +315,8 @@ final class Fallback {
         } else if (isRequired && host.isMigration() && isDoubtful(cause, open)) {
             error = Migration.mustBlock(
                     "Only a run while writers wait can confirm this error: " + cause.primaryMessage() + ".");
-        } else if (!isRequired && needsLocks(cause)) { // Report why the replay is impossible instead.
+        } else if ((wantsRestage && abort != null) || (!isRequired && needsLocks(cause))) {
+            // Report why the replay is impossible instead.
             error = abort != null
                     ? abort.wrap(abort.code(), abort.primaryMessage())
                     : conflict(cause, "The migration cannot run again while writers wait.");
