@@ -82,9 +82,11 @@ public class SqlScriptTest {
         run(script, () -> DriverManager.getConnection(url));
     }
 
-    /** Returns a sample in the first tier, unless scripts are selected. */
+    /** Returns a sample, unless scripts are selected or the nightly profile runs. */
     static List<Path> sampledScripts() throws IOException {
-        return System.getProperty("scripts") == null ? Sweep.sample(find(SCRIPTS), 16) : find(SCRIPTS);
+        return System.getProperty("scripts") == null
+                ? Sweep.nightlySample(Sweep.sample(find(SCRIPTS), 16), ExternalPrograms.ENABLED ? 2 : 1)
+                : find(SCRIPTS);
     }
 
     /**

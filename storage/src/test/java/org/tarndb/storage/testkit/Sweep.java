@@ -33,7 +33,16 @@ public final class Sweep {
 
     /** Returns the cases at the multiples of {@code stride(sample)}. */
     public static <T> List<T> sample(List<T> cases, int sample) {
-        return IntStream.iterate(0, i -> i < cases.size(), i -> i + stride(sample))
+        return every(cases, stride(sample));
+    }
+
+    /** Returns the cases at the multiples of {@code nightlyStride(sample)}. */
+    public static <T> List<T> nightlySample(List<T> cases, int sample) {
+        return every(cases, nightlyStride(sample));
+    }
+
+    private static <T> List<T> every(List<T> cases, int stride) {
+        return IntStream.iterate(0, i -> i < cases.size(), i -> i + stride)
                 .mapToObj(cases::get)
                 .toList();
     }

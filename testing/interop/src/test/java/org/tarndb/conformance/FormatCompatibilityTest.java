@@ -18,6 +18,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -36,6 +37,7 @@ import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Opens the databases that releases have written. Each directory in {@code src/test/formats} belongs to one release,
@@ -66,9 +68,16 @@ class FormatCompatibilityTest {
         }
     }
 
+    /** The first tier opens every release. The slower tests use every other one, except in the nightly profile. */
+    static List<Path> sampledReleases() throws IOException {
+        List<Path> newestFirst = new ArrayList<>(releases());
+        Collections.reverse(newestFirst);
+        return Sweep.nightlySample(newestFirst, ExternalPrograms.ENABLED ? 2 : 1);
+    }
+
     @Nested
     @ParameterizedClass
-    @MethodSource("org.tarndb.conformance.FormatCompatibilityTest#releases")
+    @MethodSource("org.tarndb.conformance.FormatCompatibilityTest#sampledReleases")
     class Release {
         private static List<String> expected = List.of();
 

@@ -312,7 +312,7 @@ class FormatUpgradeTest {
         String upgraded = upgrade(crashed);
         long steps = crashed.changes() - start;
 
-        for (long step = steps - 1; step >= 0; step -= Sweep.stride(61)) {
+        for (long step = steps - 1; step >= 0; step -= Math.max(Sweep.stride(61), Sweep.nightlyStride(7))) {
             SimulatedFileSystem failing = simulated();
             failing.cutPowerAt(failing.changes() + step);
             try {

@@ -180,7 +180,7 @@ class ConcurrentTagSqlTest {
     /** Injects single and persistent failures around sampled calls, and compares the outcome with the tags. */
     private void assertOutcomeMatchesTags(String store, String statement, String before, String after)
             throws SQLException {
-        int stride = Sweep.nightlyStride(7);
+        int stride = Sweep.nightlyStride(13);
         int variant = 0;
         for (int length : List.of(1, Integer.MAX_VALUE)) {
             for (boolean afterCall : List.of(false, true)) {
@@ -253,7 +253,7 @@ class ConcurrentTagSqlTest {
                 "DROP TAG old ON #at",
                 "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS")) {
             boolean wasReached = true;
-            for (int call = 0; wasReached; call += Sweep.nightlyStride(7)) {
+            for (int call = 0; wasReached; call += Sweep.nightlyStride(13)) {
                 publish(store);
                 Interference interference =
                         new Interference(anyCall -> true, call, call + times, concurrentOperation(operation));

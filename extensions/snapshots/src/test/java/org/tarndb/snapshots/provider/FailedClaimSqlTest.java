@@ -222,7 +222,7 @@ class FailedClaimSqlTest {
         sql.run(publishSql(manifestStore));
         int calls = noFaults.calls().size();
         FaultyStores.use(new ScriptedFaults());
-        for (int call = 0; call < calls; call++) {
+        for (int call = 0; call < calls; call += Sweep.nightlyStride(2)) {
             int index = call;
             List<Fault> kinds = List.of(
                     faults -> faults.failAt(index),
