@@ -121,6 +121,7 @@ class DemoTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--engine=lsm", "--engine=memory --rate=0"})
+    @Tag("slow")
     void undoesMigrationUnderLoadAfterRestart(String option) throws IOException {
         assertEquals(
                 List.of("migration", "undo"),

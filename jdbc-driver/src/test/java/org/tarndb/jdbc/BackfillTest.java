@@ -86,6 +86,7 @@ class BackfillTest {
 
     @ParameterizedTest
     @MethodSource("migrations")
+    @Tag("slow")
     void smallTablesMatchBlockingForm(Migration migration) throws SQLException {
         try (Connection reference = DriverManager.getConnection("jdbc:tarn:mem:reference" + UUID.randomUUID())) {
             // With a tiny memtable, even a small result needs a shadow table.

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,6 +98,7 @@ public class ZoneRulesTest {
 
     @ParameterizedTest
     @CsvSource({"memory, false", "lsm;memtable_size=20kB, true"})
+    @Tag("slow")
     void neverUsesKeysOfOtherRules(String engine, String crash) throws Exception {
         String url = "jdbc:tarn:" + directory + ";default_engine=" + engine;
         Process writer = ChildJvm.of(

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ class RestorePointStorageTest {
 
     @ParameterizedTest
     @CsvSource({"lsm, 1 hour", "memory, 0"})
+    @Tag("slow")
     void keepsEarlierRows(String engine, String retention) throws SQLException {
         open("first", engine, FIRST_KEY, FIRST_KEY);
         run("SET DATABASE retention '" + retention + "'; CREATE PUBLICATION everything FOR ALL TABLES");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +65,7 @@ class TarnImportTest extends ImportFixture {
     }
 
     @Test
+    @Tag("slow")
     void appliesPropertiesOfTarget() throws Exception {
         String url = "jdbc:tarn:" + directory.resolve("new/copy");
         TarnImport.from(source).property("encryption_key", "a long passphrase").into(url + ";keep_open=true");

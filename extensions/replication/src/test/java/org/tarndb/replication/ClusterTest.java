@@ -332,6 +332,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void replicatesMigrationThatUpdatesSomePartitions() throws Exception {
         String leader = cluster.startAll("ab", PATIENT);
         cluster.run(leader, """

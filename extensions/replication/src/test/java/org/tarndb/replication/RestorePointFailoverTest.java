@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ class RestorePointFailoverTest {
     private static final String VIEW = " FROM information_schema.tarn_migrations";
 
     @Test
+    @Tag("slow")
     void newLeaderHasHistoryAndRestorePoints(@TempDir Path directory) throws Exception {
         TestCluster cluster = new TestCluster(directory, "2s");
         try {

@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -55,6 +56,7 @@ class MigrationSessionsTest {
 
     @ParameterizedTest(name = "{index}: online_ddl={1}, online_dml={2}, {3}, {4}")
     @MethodSource("scripts")
+    @Tag("slow")
     void losesNoWrite(String script, String setting, String dml, String protocol, String engine) throws SQLException {
         String address = "mem:" + UUID.randomUUID();
         ExecutorService threads = Executors.newCachedThreadPool();
