@@ -120,6 +120,11 @@ class UndoScriptTest {
                 | UPDATE t SET c = 5 WHERE id = 1 | (1,a1,1.5,5) (2,a2,2.5,2) (3,a3,3.5,3)
             UPDATE t SET c = 0 WHERE id > 1 | SELECT | UPDATE t SET id = 1300 WHERE id = 1 \
                 | (2,a2,2.5,2) (3,a3,3.5,3) (1300,a1,1.5,1)
+            ALTER TABLE t DROP b | INSERT INTO t VALUES (1300, 'a2', 2); DELETE FROM t WHERE id = 2 \
+                | UPDATE t SET id = 1301 WHERE id = 1300 | (1,a1,1.5,1) (3,a3,3.5,3) (1301,a2,7.0,2)
+            UPDATE t SET c = 0 | BEGIN; UPDATE t SET id = -1 WHERE id = 1; ROLLBACK \
+                | BEGIN; DELETE FROM t WHERE id = 3; SAVEPOINT s; UPDATE t SET id = -id WHERE id = 1; ROLLBACK TO s; COMMIT \
+                | (1,a1,1.5,1) (2,a2,2.5,2)
             ALTER TABLE t ADD d text; UPDATE t SET d = a | UPDATE t SET c = 0 WHERE id = 1 \
                 | INSERT INTO t VALUES (1300, 'n') | (1,a1,1.5,0) (2,a2,2.5,2) (3,a3,3.5,3) (1300,n,7.0,)
             ALTER TABLE t ADD d int DEFAULT 5 | INSERT INTO t VALUES (1300, 'n') | UPDATE t SET d = 5 WHERE id = 1 \
@@ -151,10 +156,12 @@ class UndoScriptTest {
             ALTER TABLE t ADD d int; UPDATE t SET d = c | UPDATE t SET d = NULL WHERE id = 2 | 55000 | (2)
             ALTER TABLE t ADD d int; ALTER TABLE t ALTER d SET DEFAULT 5 | UPDATE t SET d = 5 WHERE id = 2 | 55000 | (2)
             TRUNCATE t; INSERT INTO t VALUES (1301, 'm') | UPDATE t SET c = 0 | 55000 | (1301)
-            ALTER TABLE t DROP b | UPDATE t SET id = 1300 WHERE id = 2 | 55000 | (1300)
-            UPDATE t SET c = 0 | UPDATE t SET id = 1300 WHERE id = 2 | 55000 | (1300)
+            ALTER TABLE t DROP b | UPDATE t SET id = 1300 WHERE id = 2 | 55000 | (2), which is now (id)=(1300)
+            UPDATE t SET c = 0 | UPDATE t SET id = 1300, a = 'n', b = 0 WHERE id = 2 | 55000 | (1300)
+            UPDATE t SET a = 'x', b = 0, c = 0 | UPDATE t SET id = 3 - id WHERE id < 3 | 55000 | (2), which is now (id)=(1)
+            UPDATE t SET c = 0 | INSERT INTO t VALUES (2, 'n') ON CONFLICT (id) DO UPDATE SET id = 0, b = 0 | 55000 | (0)
+            UPDATE t SET c = 0 | UPDATE t SET id = -id, b = 0 | 55000 | (-10).
             UPDATE t SET c = 0 | UPDATE t SET id = id - 1 WHERE id < 3 | 55000 | (1)
-            CREATE UNIQUE INDEX ON t (a); UPDATE t SET c = 0 | UPDATE t SET id = 0, b = 0 WHERE id = 2 | 55000 | (0)
             CREATE TABLE u AS TABLE t | UPDATE u SET c = 0 WHERE id = 2 | 55000 | (2,a2,2.5,0)
             CREATE TABLE u AS TABLE t | DELETE FROM u WHERE id = 2 | 55000 | (2,a2,2.5,2)
             CREATE TABLE u (id int) | INSERT INTO u VALUES (2) | 55000 | (2)
@@ -204,7 +211,29 @@ class UndoScriptTest {
         run(writer, "UPDATE p SET v = 11 WHERE id = 1");
         assertFails("55000", "(1,2", () -> undo("SELECT"));
         migrate("UPDATE p SET v = -v");
-        assertFails("55000", "(2,2", () -> undo("UPDATE p SET part = 2 WHERE id = 2"));
+        assertFails("55000", "(2, 2, -20)", () -> undo("UPDATE p SET part = 2 WHERE id = 2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UPDATE t SET id = 0 WHERE id = 2                                           | (id)=(2), which is now (id)=(0)
+            UPDATE t SET id = 0 WHERE id = 2; CHECKPOINT                               | (id)=(2), which is now (id)=(0)
+            ALTER TABLE u ALTER id TYPE int USING -id                                  | all rows of table "u"
+            ALTER TABLE u DROP CONSTRAINT u_pkey; ALTER TABLE u ADD PRIMARY KEY (id)   | all rows of table "u"
+            """)
+    void remembersChangedKeysAcrossRestart(String write, String rows) throws SQLException {
+        run(writer, "CREATE TABLE u (id int PRIMARY KEY, v int); INSERT INTO u VALUES (1, 10), (2, 20)");
+        if (write.startsWith("UPDATE")) {
+            run(writer, "ALTER TABLE u ADD FOREIGN KEY (id) REFERENCES t ON UPDATE CASCADE");
+        }
+        migrate("UPDATE u SET v = 0");
+        for (String sql : write.split(";", 0)) {
+            run(writer, sql);
+        }
+        close();
+        open();
+        assertFails("55000", rows, () -> undo("SELECT"));
+        run(session, script().replaceFirst("SELECT tarn_undo_check_keys.*", ""));
     }
 
     @Test

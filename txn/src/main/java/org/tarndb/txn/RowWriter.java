@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.StreamedTable;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -160,6 +161,7 @@ public final class RowWriter {
         recordMove(table, key, KeyMoves.OTHER_PARTITION);
         count(table, Counter.ROWS_DELETED);
         insert(into, newRow);
+        transaction.changedKeys().add(statement.tip(), table.id(), key, () -> RowText.values(into, into.layout().decodeInline(newRow)) + ", which is now in " + into.describe());
     }
 
     /** Returns the key of the last {@link #insert}, or null. */
@@ -497,6 +499,7 @@ public final class RowWriter {
             }
             movedRows.add(table, newKey, filled, originalKey);
             recordMove(table, key, newKey);
+            transaction.changedKeys().add(statement.tip(), table.id(), key, () -> RowText.key(table, key) + ", which is now " + RowText.key(table, newKey));
         }
         count(table, Counter.ROWS_UPDATED);
     }

@@ -127,7 +127,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                 "Fails if " + KeyCheck.problem(table, scope) + ". "
                         + switch (scope) {
                             case DAMAGED ->
-                                "Give them their earlier keys, or delete the next statement to treat them as new rows.";
+                                "Delete the next statement to proceed. Such rows then count as new, unless you first give them their earlier keys.";
                             case NEW ->
                                 "To discard the writes, delete the next statement. To keep the table, also rename it instead of dropping it.";
                             default -> "To pair the rows by their keys anyway, delete the next statement.";

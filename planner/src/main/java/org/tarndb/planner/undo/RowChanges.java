@@ -26,7 +26,7 @@ import org.tarndb.storage.type.SqlType;
  */
 final class RowChanges {
     /** The number of rows that must differ in some columns for these to count as identifying a row. */
-    static final int SAMPLE_ROWS = 10_000;
+    private static final int SAMPLE_ROWS = 10_000;
 
     /** A column that both versions have, and that was not generated before the migration. */
     record Pair(int beforeOrdinal, ColumnDef before, int afterOrdinal, ColumnDef after) {

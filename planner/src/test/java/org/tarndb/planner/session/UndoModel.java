@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Tables as plain maps, and the three-way merge that undoes a migration of them. The model shares no code with the
  * engine. Tables and columns have numbers, which survive a change of the name.
  */
-record UndoModel(TreeMap<Integer, Table> tables) {
+record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
+    /** A committed change of a row's primary key, with the number of its table and the earlier key. */
+    record Move(int table, int key) {}
+
     /** The model's counterpart of a SQL error. */
     static final class Rejected extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -113,7 +116,7 @@ record UndoModel(TreeMap<Integer, Table> tables) {
     }
 
     UndoModel copy() {
-        UndoModel copy = new UndoModel(new TreeMap<>());
+        UndoModel copy = new UndoModel(new TreeMap<>(), new ArrayList<>(moves));
         tables.forEach((number, table) -> copy.tables.put(number, table.copy(table.name())));
         return copy;
     }
@@ -168,9 +171,13 @@ record UndoModel(TreeMap<Integer, Table> tables) {
         /** The cases in which the rule permits both the merge and a refusal. */
         final List<String> doubts = new ArrayList<>();
 
-        final UndoModel result = new UndoModel(new TreeMap<>());
+        final UndoModel result = new UndoModel(new TreeMap<>(), new ArrayList<>());
 
         Merge(UndoModel before, UndoModel after, UndoModel now) {
+            result.moves.addAll(now.moves);
+            for (Move move : now.moves.subList(after.moves.size(), now.moves.size())) {
+                checkMove(move.key, before.tables.get(move.table), after.tables.get(move.table));
+            }
             for (int number : union(before.tables, after.tables, now.tables)) {
                 Table table = mergeTable(before.tables.get(number), after.tables.get(number), now.tables.get(number));
                 if (table != null) {
@@ -178,6 +185,18 @@ record UndoModel(TreeMap<Integer, Table> tables) {
                 }
             }
             result.checkConstraints();
+        }
+
+        private void checkMove(int key, @Nullable Table before, @Nullable Table after) {
+            Map<Integer, String> oldRow = before == null ? null : before.rows().get(key);
+            Map<Integer, String> row = after == null ? null : after.rows().get(key);
+            if (before != null && oldRow != null && row != null) {
+                require(
+                        before.columns().keySet().stream()
+                                .allMatch(number -> Objects.equals(oldRow.get(number), row.get(number))),
+                        "a damaged row has got another key");
+                doubts.add("a row that the migration may have written has got another key");
+            }
         }
 
         private @Nullable Table mergeTable(@Nullable Table before, @Nullable Table after, @Nullable Table now) {
@@ -212,29 +231,12 @@ record UndoModel(TreeMap<Integer, Table> tables) {
             return merged;
         }
 
-        /** The workload changes no key, but the engine cannot always tell that from the versions. */
+        /** No migration changes a key, but the engine cannot always tell that from the versions. */
         private static boolean mayHaveChangedKeys(Table before, Table after, Table now) {
-            boolean hasDeleted =
-                    !after.rows().keySet().containsAll(before.rows().keySet());
-            boolean hasInserted =
-                    !before.rows().keySet().containsAll(after.rows().keySet());
-            return after.rows().entrySet().stream().anyMatch(entry -> {
-                Map<Integer, String> oldRow = before.rows().get(entry.getKey());
-                Map<Integer, String> row = entry.getValue();
-                if (row.equals(now.rows().get(entry.getKey()))) {
-                    return false;
-                }
-                boolean reappears = !now.rows().containsKey(entry.getKey())
-                        && now.rows().values().stream().anyMatch(other -> isAlike(after, row, other));
-                return reappears || (!row.equals(oldRow) && (hasDeleted || hasInserted));
-            });
-        }
-
-        private static boolean isAlike(Table table, Map<Integer, String> row, Map<Integer, String> other) {
-            return row.equals(other)
-                    || row.keySet().stream()
-                            .anyMatch(number -> table.column(number).unique()
-                                    && row.get(number).equals(other.get(number)));
+            return !after.rows().keySet().equals(before.rows().keySet())
+                    && after.rows().entrySet().stream()
+                            .anyMatch(row -> !row.getValue().equals(now.rows().get(row.getKey()))
+                                    && !row.getValue().equals(before.rows().get(row.getKey())));
         }
 
         private static <T> @Nullable T definition(@Nullable T before, @Nullable T after, @Nullable T now) {

@@ -123,7 +123,7 @@ class UndoModelTest {
         }
 
         void run() {
-            UndoModel model = new UndoModel(new TreeMap<>());
+            UndoModel model = new UndoModel(new TreeMap<>(), new ArrayList<>());
             for (String sql : workload.setup(model)) {
                 log.add(sql + ";");
                 instance.call(client -> client.run(sql));

@@ -333,6 +333,9 @@ final class UndoWorkload {
                     entry.getKey(),
                     target -> target.table(name).rows().remove(key) == null ? 0 : 1);
         }
+        if (table.keyed() && random.nextInt(6) == 0) {
+            return changeKey(entry.getKey(), name, key, ++lastKey);
+        }
         Column column = pick(table.columns().values());
         String value = value(column);
         return new Statement(
@@ -343,6 +346,18 @@ final class UndoWorkload {
                     assign(target.table(name), row == null ? new TreeMap<>() : row, column.name(), value);
                     return row == null ? 0 : 1;
                 });
+    }
+
+    private static Statement changeKey(int tableNumber, String name, int key, int newKey) {
+        return new Statement("UPDATE %s SET id = %d WHERE id = %d".formatted(name, newKey, key), tableNumber, model -> {
+            Map<Integer, String> row = model.table(name).rows().remove(key);
+            if (row == null) {
+                return 0;
+            }
+            require(model.table(name).rows().put(newKey, row) == null, "the key exists");
+            model.moves().add(new UndoModel.Move(tableNumber, key));
+            return 1;
+        });
     }
 
     private Statement insert(int tableNumber, Table table, boolean oldKey) {

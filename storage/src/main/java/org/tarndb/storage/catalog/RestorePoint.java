@@ -2,6 +2,7 @@ package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.tarndb.storage.format.Stored;
 
 /**
@@ -24,6 +25,9 @@ public record RestorePoint(
     /** The option that marks the shadow tables of restore points. */
     public static final String OPTION = "restore_point";
 
+    /** The number of rows that {@link Table#changedKeys} describes at most. */
+    public static final int MAX_CHANGED_KEYS = 10;
+
     /** What a migration has dropped or overwritten, in descending order of importance. */
     public enum Loss {
         DATA,
@@ -36,11 +40,14 @@ public record RestorePoint(
     /**
      * A table whose rows are kept. The two IDs name shadow tables, and are equal if the migration has changed no row. A
      * version without rows has no shadow table.
+     *
+     * @param changedKeys descriptions of the first rows that the migration has changed, and that have got another key or partition since
      */
     public record Table(
             @Stored(1) long id,
             @Stored(2) long beforeId,
-            @Stored(3) long afterId) {}
+            @Stored(3) long afterId,
+            @Stored(4) List<String> changedKeys) {}
 
     /** The form in a stored catalog. Each catalog is described by its difference from the next newer one. */
     record StoredPoint(
@@ -65,6 +72,15 @@ public record RestorePoint(
     /** Returns the IDs of the tables whose rows are kept. */
     public List<Long> tableIds() {
         return tables.stream().map(Table::id).toList();
+    }
+
+    /** Returns a copy that describes another row among the {@link Table#changedKeys} of a table, if there is room. */
+    public RestorePoint withChangedKey(long tableId, String row) {
+        List<Table> changed = new ArrayList<>(tables);
+        changed.replaceAll(table -> table.id != tableId || table.changedKeys.size() >= MAX_CHANGED_KEYS
+                ? table
+                : new Table(tableId, table.beforeId, table.afterId, Stream.concat(table.changedKeys.stream(), Stream.of(row)).toList()));
+        return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, changed);
     }
 
     /** Encodes the restore points of a catalog, newest first. */

@@ -121,6 +121,10 @@ public final class MigrationLog {
                 version = record(before, version, record, csn, micros);
             } else if (change instanceof CatalogChange.ForgetMigrations forget) {
                 version = forget(version, forget);
+            } else if (change instanceof CatalogChange.RecordChangedKey key) {
+                List<RestorePoint> points = new ArrayList<>(version.catalog().restorePoints());
+                points.replaceAll(point -> point.migrationId() == key.migrationId() ? point.withChangedKey(key.rowsOf(), key.row()) : point);
+                version = withPoints(version, points);
             }
         }
         return version;

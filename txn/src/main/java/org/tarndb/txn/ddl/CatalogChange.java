@@ -831,4 +831,17 @@ public sealed interface CatalogChange extends Catalog.Change {
             return catalog;
         }
     }
+
+    /**
+     * Adds a row to the {@link RestorePoint.Table#changedKeys} of a migration, if that still has its restore point.
+     *
+     * @param rowsOf the ID of the table
+     */
+    @Stored(107)
+    record RecordChangedKey(@Stored(1) long migrationId, @Stored(2) long rowsOf, @Stored(3) String row) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog;
+        }
+    }
 }

@@ -279,6 +279,9 @@ final class TableEditor {
         if (step.changesRowKey()) {
             schema.forgetKeys(table);
             statement.writes().record(table, Operations.Fact.MIXED_KEYS);
+            if (changed == null || !step.preservesValues()) {
+                transaction.changedKeys().add(statement.tip(), table.id(), null, () -> "all rows of " + table.describe());
+            }
         }
         if (!step.after().rowChecks().isEmpty()) {
             transaction.evaluator().checkOf(step.after()); // Even a NOT VALID constraint must still compile.

@@ -121,7 +121,7 @@ public final class RestorePoints {
         List<RestorePoint.Table> tables = new ArrayList<>();
         for (long id : kept) {
             long beforeId = ids.getAsLong();
-            tables.add(new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId));
+            tables.add(new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of()));
         }
         return tables;
     }
@@ -148,9 +148,7 @@ public final class RestorePoints {
         for (RestorePoint.Table kept : tables) {
             long count = rowCount(before, kept.id());
             TableWrites writes = changes.writeSet().writesOf(kept.id());
-            boolean keepsValues = before.catalog().object(kept.id()) instanceof TableDef old
-                    && after.object(kept.id()) instanceof TableDef table
-                    && keepsColumns(old, table)
+            boolean keepsValues = keepsColumns(before.catalog(), after, kept.id())
                     && !writes.isTruncated();
             rows += count;
             lostRows += keepsValues
@@ -163,6 +161,13 @@ public final class RestorePoints {
     private static long rowCount(DatabaseVersion version, long tableId) {
         TableVersion table = version.table(tableId);
         return table == null ? 0 : table.rows().size();
+    }
+
+    /** Returns whether two catalogs have a table, and the later one has all its columns with the same types. */
+    public static boolean keepsColumns(Catalog before, Catalog after, long tableId) {
+        return before.object(tableId) instanceof TableDef old
+                && after.object(tableId) instanceof TableDef table
+                && keepsColumns(old, table);
     }
 
     private static boolean keepsColumns(TableDef old, TableDef table) {
