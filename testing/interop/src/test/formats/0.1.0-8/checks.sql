@@ -15,4 +15,4 @@ EXCEPTION WHEN object_not_in_prerequisite_state THEN
     RETURN detail;
 END $$ */;
 /*tarn SELECT changed_keys() */;
-/*postgresql SELECT 'The rows include (id)=(1), which is now (id)=(11), (id)=(2), which is now (id)=(12).' */;
+/*postgresql SELECT 'The rows include (id)=(1) -> (id)=(11), (id)=(2) -> (id)=(12).' */;

@@ -156,11 +156,12 @@ class UndoScriptTest {
             ALTER TABLE t ADD d int; UPDATE t SET d = c | UPDATE t SET d = NULL WHERE id = 2 | 55000 | (2)
             ALTER TABLE t ADD d int; ALTER TABLE t ALTER d SET DEFAULT 5 | UPDATE t SET d = 5 WHERE id = 2 | 55000 | (2)
             TRUNCATE t; INSERT INTO t VALUES (1301, 'm') | UPDATE t SET c = 0 | 55000 | (1301)
-            ALTER TABLE t DROP b | UPDATE t SET id = 1300 WHERE id = 2 | 55000 | (2), which is now (id)=(1300)
+            ALTER TABLE t DROP b | UPDATE t SET id = 1300 WHERE id = 2 | 55000 | (2) -> (id)=(1300)
             UPDATE t SET c = 0 | UPDATE t SET id = 1300, a = 'n', b = 0 WHERE id = 2 | 55000 | (1300)
-            UPDATE t SET a = 'x', b = 0, c = 0 | UPDATE t SET id = 3 - id WHERE id < 3 | 55000 | (2), which is now (id)=(1)
+            UPDATE t SET a = 'x', b = 0, c = 0 | UPDATE t SET id = 3 - id WHERE id < 3 | 55000 | (2) -> (id)=(1)
             UPDATE t SET c = 0 | INSERT INTO t VALUES (2, 'n') ON CONFLICT (id) DO UPDATE SET id = 0, b = 0 | 55000 | (0)
             UPDATE t SET c = 0 | UPDATE t SET id = -id, b = 0 | 55000 | (-10).
+            UPDATE t SET c = 0 WHERE id = 2 | DELETE FROM t WHERE id = 2; UPDATE t SET id = 2, c = 0 WHERE id = 1 | 55000 | (2)
             UPDATE t SET c = 0 | UPDATE t SET id = id - 1 WHERE id < 3 | 55000 | (1)
             CREATE TABLE u AS TABLE t | UPDATE u SET c = 0 WHERE id = 2 | 55000 | (2,a2,2.5,0)
             CREATE TABLE u AS TABLE t | DELETE FROM u WHERE id = 2 | 55000 | (2,a2,2.5,2)
@@ -211,14 +212,15 @@ class UndoScriptTest {
         run(writer, "UPDATE p SET v = 11 WHERE id = 1");
         assertFails("55000", "(1,2", () -> undo("SELECT"));
         migrate("UPDATE p SET v = -v");
-        assertFails("55000", "(2, 2, -20)", () -> undo("UPDATE p SET part = 2 WHERE id = 2"));
+        assertFails("55000", "-> table \"p2\"", () -> undo("UPDATE p SET part = 2 WHERE id = 2"));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            UPDATE t SET id = 0 WHERE id = 2                                           | (id)=(2), which is now (id)=(0)
-            UPDATE t SET id = 0 WHERE id = 2; CHECKPOINT                               | (id)=(2), which is now (id)=(0)
+            UPDATE t SET id = 0 WHERE id = 2                                           | (id)=(2) -> (id)=(0)
+            UPDATE t SET id = 0 WHERE id = 2; CHECKPOINT                               | (id)=(2) -> (id)=(0)
             ALTER TABLE u ALTER id TYPE int USING -id                                  | all rows of table "u"
+            ALTER TABLE u ALTER id TYPE int USING -id ONLINE; SELECT tarn_purge_restore_points(2) | all rows of table "u"
             ALTER TABLE u DROP CONSTRAINT u_pkey; ALTER TABLE u ADD PRIMARY KEY (id)   | all rows of table "u"
             """)
     void remembersChangedKeysAcrossRestart(String write, String rows) throws SQLException {

@@ -37,6 +37,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.shared.KeyMoves;
+import org.tarndb.txn.statement.ChangedKeys;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
@@ -161,7 +162,17 @@ public final class RowWriter {
         recordMove(table, key, KeyMoves.OTHER_PARTITION);
         count(table, Counter.ROWS_DELETED);
         insert(into, newRow);
-        transaction.changedKeys().add(statement.tip(), table.id(), key, () -> RowText.values(into, into.layout().decodeInline(newRow)) + ", which is now in " + into.describe());
+        listChangedKey(table, key, into, Objects.requireNonNull(insertedKey));
+    }
+
+    /** See {@link ChangedKeys}. The undo would pair a row with the earlier versions of its new key, so both keys count. */
+    private void listChangedKey(TableDef table, byte[] key, TableDef into, byte[] newKey) {
+        Supplier<String> description = () -> table.id() == into.id()
+                ? RowText.key(table, key) + " -> " + RowText.key(table, newKey)
+                : RowText.row(table, key) + " -> " + into.describe();
+        DatabaseVersion tip = statement.tip();
+        transaction.changedKeys().add(tip, table.id(), key, description);
+        transaction.changedKeys().add(tip, into.id(), newKey, description);
     }
 
     /** Returns the key of the last {@link #insert}, or null. */
@@ -499,7 +510,7 @@ public final class RowWriter {
             }
             movedRows.add(table, newKey, filled, originalKey);
             recordMove(table, key, newKey);
-            transaction.changedKeys().add(statement.tip(), table.id(), key, () -> RowText.key(table, key) + ", which is now " + RowText.key(table, newKey));
+            listChangedKey(table, key, table, newKey);
         }
         count(table, Counter.ROWS_UPDATED);
     }

@@ -122,9 +122,13 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     private List<String> findChangedKeys(DatabaseVersion version) {
         return version.catalog().restorePoints().stream()
                 .filter(point -> point.migrationId() == migration.entry().id())
-                .flatMap(point -> point.tables().stream())
+                .findFirst()
+                .orElseThrow(() -> UndoneMigration.noRestorePoint(migration.entry().id()))
+                .tables()
+                .stream()
                 .filter(table -> checked.containsKey(table.id()))
                 .flatMap(table -> table.changedKeys().stream())
+                .distinct()
                 .limit(Conflicts.LISTED_ROWS)
                 .toList();
     }

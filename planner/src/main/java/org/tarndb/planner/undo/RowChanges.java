@@ -185,8 +185,7 @@ final class RowChanges {
         }
         if (Lists.anyMatch(
                 leaves,
-                leaf -> (leaf.before.hasPrimaryKey() || leaves.size() > 1)
-                        && !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()))) {
+                leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()))) {
             scopes.add(Scope.DAMAGED);
         }
         return scopes;

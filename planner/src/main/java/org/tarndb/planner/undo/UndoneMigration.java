@@ -71,7 +71,11 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 return new UndoneMigration(entry, point, version);
             }
         }
-        throw new TarnException(ErrorCode.VERSION_NOT_AVAILABLE, "migration " + entry.id() + " has no restore point")
+        throw noRestorePoint(entry.id());
+    }
+
+    static TarnException noRestorePoint(long id) {
+        return new TarnException(ErrorCode.VERSION_NOT_AVAILABLE, "migration " + id + " has no restore point")
                 .withDetail("It has changed nothing, or its restore point has expired, was purged or was too large.");
     }
 

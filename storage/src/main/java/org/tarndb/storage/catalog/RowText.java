@@ -26,14 +26,9 @@ public final class RowText {
                 : "row " + key(table, rowKey) + " of table \"" + table.name() + "\"";
     }
 
-    /** Returns the detail of an error for a row that violates a constraint. */
+    /** Returns the detail of an error for a row that violates a constraint. Long values are abbreviated. */
     public static String failingRow(TableDef table, @Nullable Object[] values) {
-        return "Failing row contains " + values(table, values) + ".";
-    }
-
-    /** Formats the values of a row for messages. Long ones are abbreviated. */
-    public static String values(TableDef table, @Nullable Object[] values) {
-        StringJoiner texts = new StringJoiner(", ", "(", ")");
+        StringJoiner texts = new StringJoiner(", ", "Failing row contains (", ").");
         for (int i = 0; i < values.length; i++) {
             ColumnDef column = table.columns().get(i);
             String text = column.generation() == ColumnDef.Generation.VIRTUAL

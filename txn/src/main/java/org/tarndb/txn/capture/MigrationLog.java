@@ -121,9 +121,11 @@ public final class MigrationLog {
                 version = record(before, version, record, csn, micros);
             } else if (change instanceof CatalogChange.ForgetMigrations forget) {
                 version = forget(version, forget);
-            } else if (change instanceof CatalogChange.RecordChangedKey key) {
+            } else if (change instanceof CatalogChange.RecordChangedKeys keys) {
                 List<RestorePoint> points = new ArrayList<>(version.catalog().restorePoints());
-                points.replaceAll(point -> point.migrationId() == key.migrationId() ? point.withChangedKey(key.rowsOf(), key.row()) : point);
+                for (CatalogChange.RecordChangedKeys.Row row : keys.rows()) {
+                    points.replaceAll(point -> point.migrationId() == row.migrationId() ? point.withChangedKey(row.tableId(), row.description()) : point);
+                }
                 version = withPoints(version, points);
             }
         }

@@ -832,13 +832,11 @@ public sealed interface CatalogChange extends Catalog.Change {
         }
     }
 
-    /**
-     * Adds a row to the {@link RestorePoint.Table#changedKeys} of a migration, if that still has its restore point.
-     *
-     * @param rowsOf the ID of the table
-     */
+    /** Adds rows to the {@link RestorePoint.Table#changedKeys} of the migrations that still have their restore points. */
     @Stored(107)
-    record RecordChangedKey(@Stored(1) long migrationId, @Stored(2) long rowsOf, @Stored(3) String row) implements CatalogChange {
+    record RecordChangedKeys(@Stored(1) List<Row> rows) implements CatalogChange {
+        public record Row(@Stored(1) long migrationId, @Stored(2) long tableId, @Stored(3) String description) {}
+
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog;

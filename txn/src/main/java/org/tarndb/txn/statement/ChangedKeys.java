@@ -8,10 +8,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.ddl.CatalogChange.RecordChangedKey;
+import org.tarndb.txn.ddl.CatalogChange.RecordChangedKeys;
+import org.tarndb.txn.ddl.CatalogChange.RecordChangedKeys.Row;
 import org.tarndb.txn.shared.RestorePoints;
 
 /**
@@ -23,12 +26,20 @@ import org.tarndb.txn.shared.RestorePoints;
 public final class ChangedKeys {
     private static final int MAX_DESCRIPTION_LENGTH = 400;
 
+    /** Beyond this many rows, a transaction lists only the first one for each table of a restore point. */
+    private static final int MAX_ROWS = 100;
+
     /** A table of a restore point. */
     private record Kept(long migrationId, RestorePoint.Table table, boolean keepsColumns) {
         boolean isAffected(DatabaseVersion tip, byte[] key) {
-            byte[] after = row(tip.table(table.afterId()), key);
-            byte[] before = after == null ? null : row(tip.table(table.beforeId()), key);
-            return before != null && !(keepsColumns && Arrays.equals(before, after));
+            try {
+                byte[] after = row(tip.table(table.afterId()), key);
+                byte[] before = after == null ? null : row(tip.table(table.beforeId()), key);
+                return before != null && !(keepsColumns && Arrays.equals(before, after));
+            } catch (TarnException e) {
+                FileErrors.requireDamage(e); // A damaged restore point must not fail the application's writes.
+                return true;
+            }
         }
 
         private static byte @Nullable [] row(@Nullable TableVersion data, byte[] key) {
@@ -36,7 +47,10 @@ public final class ChangedKeys {
         }
     }
 
-    private final List<RecordChangedKey> records = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
+
+    /** The numbers of rows, by migration ID and table ID. */
+    private final Map<List<Long>, Integer> counts = new HashMap<>();
 
     /** The tables of {@link #points} that can list more rows, by table ID. */
     private final Map<Long, List<Kept>> open = new HashMap<>();
@@ -44,9 +58,9 @@ public final class ChangedKeys {
     private List<RestorePoint> points = List.of();
 
     /**
-     * Reports a locked row that is leaving its key. Requires a pin.
+     * Reports a locked key that a row is leaving, or taking in place of another. Requires a pin.
      *
-     * @param key the earlier key, or null if any row of the table may get another one
+     * @param key null if any row of the table may get another key
      */
     @SuppressWarnings("ReferenceEquality") // A catalog shares the list until a restore point changes.
     public void add(DatabaseVersion tip, long tableId, byte @Nullable [] key, Supplier<String> description) {
@@ -58,7 +72,8 @@ public final class ChangedKeys {
             if (key != null && !kept.isAffected(tip, key)) {
                 return false;
             }
-            records.add(new RecordChangedKey(kept.migrationId, tableId, abbreviate(description.get())));
+            rows.add(new Row(kept.migrationId, tableId, abbreviate(description.get())));
+            counts.merge(List.of(kept.migrationId, tableId), 1, Integer::sum);
             return isFull(kept.migrationId, kept.table);
         });
     }
@@ -75,14 +90,13 @@ public final class ChangedKeys {
                 }
             }
         }
+        found.removeIf(kept -> kept.keepsColumns && kept.table.beforeId() == kept.table.afterId());
         return found;
     }
 
     private boolean isFull(long migrationId, RestorePoint.Table table) {
-        long own = records.stream()
-                .filter(record -> record.migrationId() == migrationId && record.rowsOf() == table.id())
-                .count();
-        return table.changedKeys().size() + own >= RestorePoint.MAX_CHANGED_KEYS;
+        int count = table.changedKeys().size() + counts.getOrDefault(List.of(migrationId, table.id()), 0);
+        return count >= (rows.size() < MAX_ROWS ? RestorePoint.MAX_CHANGED_KEYS : 1);
     }
 
     private static String abbreviate(String text) {
@@ -92,23 +106,20 @@ public final class ChangedKeys {
     }
 
     int size() {
-        return records.size();
+        return rows.size();
     }
 
-    /** Rolls back all records after the first {@code count}. */
+    /** Rolls back all rows after the first {@code count}. */
     void truncate(int count) {
-        if (records.size() > count) {
-            records.subList(count, records.size()).clear();
-            open.clear();
+        while (rows.size() > count) {
+            Row row = rows.remove(rows.size() - 1);
+            counts.merge(List.of(row.migrationId(), row.tableId()), -1, Integer::sum);
+            open.remove(row.tableId());
         }
     }
 
-    /** Returns the changes of the transaction's commit with the records. */
+    /** Returns the changes of the transaction's commit with the rows. */
     Changes addTo(Changes changes) {
-        Changes all = changes;
-        for (RecordChangedKey record : records) {
-            all = all.with(record);
-        }
-        return all;
+        return rows.isEmpty() ? changes : changes.with(new RecordChangedKeys(List.copyOf(rows)));
     }
 }
