@@ -207,7 +207,8 @@ final class Committer {
                 CommitEffects.requireStreamable(tip, state.changes().catalogChanges(), state.operations());
                 return ChangesPreparation.prepare(
                         context.pipeline,
-                        state.withChangedKeys(withOutcome(state.changes())).withOperations(state.operations(), state.startId()),
+                        state.withChangedKeys(withOutcome(state.changes()))
+                                .withOperations(state.operations(), state.startId()),
                         transaction.durability(),
                         state,
                         state.views().reads(),

@@ -123,7 +123,8 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         return version.catalog().restorePoints().stream()
                 .filter(point -> point.migrationId() == migration.entry().id())
                 .findFirst()
-                .orElseThrow(() -> UndoneMigration.noRestorePoint(migration.entry().id()))
+                .orElseThrow(
+                        () -> UndoneMigration.noRestorePoint(migration.entry().id()))
                 .tables()
                 .stream()
                 .filter(table -> checked.containsKey(table.id()))

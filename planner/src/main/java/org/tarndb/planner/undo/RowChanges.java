@@ -183,9 +183,7 @@ final class RowChanges {
         } else if (hasDeleted && hasInserted) {
             scopes.add(Scope.INSERTED);
         }
-        if (Lists.anyMatch(
-                leaves,
-                leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()))) {
+        if (Lists.anyMatch(leaves, leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()))) {
             scopes.add(Scope.DAMAGED);
         }
         return scopes;

@@ -79,7 +79,12 @@ public record RestorePoint(
         List<Table> changed = new ArrayList<>(tables);
         changed.replaceAll(table -> table.id != tableId || table.changedKeys.size() >= MAX_CHANGED_KEYS
                 ? table
-                : new Table(tableId, table.beforeId, table.afterId, Stream.concat(table.changedKeys.stream(), Stream.of(row)).toList()));
+                : new Table(
+                        tableId,
+                        table.beforeId,
+                        table.afterId,
+                        Stream.concat(table.changedKeys.stream(), Stream.of(row))
+                                .toList()));
         return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, changed);
     }
 

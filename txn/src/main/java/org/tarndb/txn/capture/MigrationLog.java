@@ -124,7 +124,9 @@ public final class MigrationLog {
             } else if (change instanceof CatalogChange.RecordChangedKeys keys) {
                 List<RestorePoint> points = new ArrayList<>(version.catalog().restorePoints());
                 for (CatalogChange.RecordChangedKeys.Row row : keys.rows()) {
-                    points.replaceAll(point -> point.migrationId() == row.migrationId() ? point.withChangedKey(row.tableId(), row.description()) : point);
+                    points.replaceAll(point -> point.migrationId() == row.migrationId()
+                            ? point.withChangedKey(row.tableId(), row.description())
+                            : point);
                 }
                 version = withPoints(version, points);
             }

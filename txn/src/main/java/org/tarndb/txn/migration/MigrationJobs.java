@@ -111,7 +111,9 @@ public final class MigrationJobs {
         DeferredWork deferred = transaction.deferred();
         JobDef job = plan.job()
                 .withCompletion(new JobDef.Completion(
-                        CatalogChange.encode(transaction.withChangedKeys(transaction.changes()).catalogChanges()),
+                        CatalogChange.encode(transaction
+                                .withChangedKeys(transaction.changes())
+                                .catalogChanges()),
                         List.copyOf(deferred.locks().keySet()),
                         recorder.locks().keySet().stream()
                                 .filter(id -> !deferred.covers(id))

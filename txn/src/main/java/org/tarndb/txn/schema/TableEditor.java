@@ -280,7 +280,9 @@ final class TableEditor {
             schema.forgetKeys(table);
             statement.writes().record(table, Operations.Fact.MIXED_KEYS);
             if (changed == null || !step.preservesValues()) {
-                transaction.changedKeys().add(statement.tip(), table.id(), null, () -> "all rows of " + table.describe());
+                transaction
+                        .changedKeys()
+                        .add(statement.tip(), table.id(), null, () -> "all rows of " + table.describe());
             }
         }
         if (!step.after().rowChecks().isEmpty()) {

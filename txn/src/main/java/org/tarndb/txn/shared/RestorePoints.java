@@ -121,7 +121,8 @@ public final class RestorePoints {
         List<RestorePoint.Table> tables = new ArrayList<>();
         for (long id : kept) {
             long beforeId = ids.getAsLong();
-            tables.add(new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of()));
+            tables.add(
+                    new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of()));
         }
         return tables;
     }
@@ -148,8 +149,7 @@ public final class RestorePoints {
         for (RestorePoint.Table kept : tables) {
             long count = rowCount(before, kept.id());
             TableWrites writes = changes.writeSet().writesOf(kept.id());
-            boolean keepsValues = keepsColumns(before.catalog(), after, kept.id())
-                    && !writes.isTruncated();
+            boolean keepsValues = keepsColumns(before.catalog(), after, kept.id()) && !writes.isTruncated();
             rows += count;
             lostRows += keepsValues
                     ? Math.min(count, adoptedRows.getOrDefault(kept.id(), 0L) + writes.maxReplacedRows())
