@@ -234,8 +234,10 @@ class UndoScriptTest {
         }
         close();
         open();
-        assertFails("55000", rows, () -> undo("SELECT"));
-        run(session, script().replaceFirst("SELECT tarn_undo_check_keys.*", ""));
+        String script = query("SELECT tarn_undo(1)").get(0);
+        assertFails("55000", rows, () -> run(session, script));
+        run(session, "ROLLBACK");
+        run(session, script.replaceFirst("SELECT tarn_undo_check_keys.*", ""));
     }
 
     @Test
