@@ -3,6 +3,7 @@ package org.tarndb.jdbc;
 import java.sql.SQLException;
 import java.util.List;
 import org.tarndb.planner.api.ChangeListener;
+import org.tarndb.planner.api.CommittedTransaction;
 import org.tarndb.planner.api.Subscription;
 
 /**
