@@ -99,6 +99,30 @@ class SubscriptionsTest {
     }
 
     @Test
+    void sqlOfReadOnlyConnectionCannotChangeStreams() throws Exception {
+        try (Connection connection = open("db");
+                Connection readOnly = open("db")) {
+            create(connection);
+            run(connection, "CREATE PUBLICATION p FOR TABLE t; UPDATE t SET day = NULL");
+            readOnly.setReadOnly(true);
+            String changes = "_binary_changes('s', NULL, NULL, 'proto_version', '1', 'publication_names', 'p')";
+            for (String call : List.of(
+                    "pg_replication_slot_advance('s', pg_current_wal_lsn())",
+                    "pg_logical_slot_get" + changes,
+                    "pg_drop_replication_slot('s')",
+                    "pg_create_logical_replication_slot('other', 'pgoutput')",
+                    "pg_logical_emit_message(false, 'prefix', 'text')",
+                    "pg_logical_emit_message(true, 'prefix', 'text')")) {
+                SQLException error = assertThrows(SQLException.class, () -> run(readOnly, "SELECT " + call), call);
+                assertEquals("25006", error.getSQLState(), call);
+            }
+            run(readOnly, "SELECT pg_logical_slot_peek" + changes);
+            assertEquals("UPDATE [1, 2020-01-02][1, null]", catchUp(connection, 0));
+            run(connection, "BEGIN READ ONLY; SELECT pg_drop_replication_slot('s'); COMMIT");
+        }
+    }
+
+    @Test
     void resendsValuesWhoseClassChanges() throws Exception {
         try (Connection connection = open("db")) {
             run(connection, "CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 2)");

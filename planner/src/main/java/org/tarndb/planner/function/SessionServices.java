@@ -199,6 +199,11 @@ public interface SessionServices {
         throw noSession();
     }
 
+    /** Throws READ_ONLY_TRANSACTION, naming the action, if the application has made the connection read-only. */
+    default void requireWritableConnection(String action) {
+        throw noSession();
+    }
+
     default SlotSession slots() {
         throw noSession();
     }

@@ -903,10 +903,7 @@ public final class DefaultSession implements Session {
 
     /** Returns the cluster to administer. The session then survives a step-down, which it may be about to cause. */
     Cluster administerCluster() {
-        if (modes().isReadOnlyConnection()) {
-            throw new TarnException(
-                    ErrorCode.READ_ONLY_TRANSACTION, "cannot administer the cluster on a read-only connection");
-        }
+        modes().requireWritableConnection("administer the cluster");
         clusterConsole = true;
         return engine.database().cluster();
     }

@@ -188,6 +188,11 @@ class FunctionServices implements SessionServices {
     }
 
     @Override
+    public void requireWritableConnection(String action) {
+        session.modes().requireWritableConnection(action);
+    }
+
+    @Override
     public SlotSession slots() {
         return session.slots();
     }

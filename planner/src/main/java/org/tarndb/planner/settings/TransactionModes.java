@@ -254,8 +254,11 @@ public final class TransactionModes {
         }
     }
 
-    public boolean isReadOnlyConnection() {
-        return readOnlyConnection;
+    /** Throws READ_ONLY_TRANSACTION, naming the action, if the application has made the connection read-only. */
+    public void requireWritableConnection(String action) {
+        if (readOnlyConnection) {
+            throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot " + action + " on a read-only connection");
+        }
     }
 
     /** Sets the access mode on behalf of the application. */

@@ -45,14 +45,14 @@ final class ReplicationFunctions implements FunctionLibrary {
                         "Creates a [slot](change-streams.md#slots).",
                         a -> {
                             SlotSession.requireSupported(a.text(1), a.bool(3));
-                            try (Slots.Created slot = slots(a).create(
+                            try (Slots.Created slot = slotsToChange(a).create(
                                             a.text(0), a.bool(2), a.context().cancellation())) {
                                 return row(a.text(0), SystemType.formatLsn(slot.position()));
                             }
                         })
                 .volatileResult();
         d.scalar("pg_drop_replication_slot(slot_name name) -> void", "Drops a slot that is not in use.", a -> {
-                    slots(a).drop(a.text(0));
+                    slotsToChange(a).drop(a.text(0));
                     return "";
                 })
                 .volatileResult();
@@ -61,7 +61,7 @@ final class ReplicationFunctions implements FunctionLibrary {
                         "Discards the changes up to a position.",
                         a -> row(
                                 a.text(0),
-                                SystemType.formatLsn(slots(a).advance(a.text(0), SystemType.parseLsn(a.text(1))))))
+                                SystemType.formatLsn(slotsToChange(a).advance(a.text(0), SystemType.parseLsn(a.text(1))))))
                 .volatileResult();
         String tables = " -> table(pubid oid, relid oid, attrs int2vector, qual pg_node_tree)";
         String changes =
@@ -119,6 +119,12 @@ final class ReplicationFunctions implements FunctionLibrary {
         return services.slots();
     }
 
+    /** As in PostgreSQL, a read-only transaction may change slots. A read-only connection may not. */
+    private static SlotSession slotsToChange(Arguments a) {
+        SystemFunctions.services(a).requireWritableConnection("change a replication slot");
+        return slots(a);
+    }
+
     private static Catalog catalog(Arguments a) {
         return SystemFunctions.services(a).catalog().catalog();
     }
@@ -135,6 +141,7 @@ final class ReplicationFunctions implements FunctionLibrary {
     private static Object emit(Arguments a) {
         byte[] content = a.value(2) instanceof String text ? text.getBytes(StandardCharsets.UTF_8) : a.bytes(2);
         SessionServices services = SystemFunctions.services(a);
+        services.requireWritableConnection("emit a message");
         if (a.bool(0)) {
             services.emitMessage(a.text(1), content);
         } else {
@@ -177,7 +184,8 @@ final class ReplicationFunctions implements FunctionLibrary {
         long maxRows = a.isNull(2) || a.integer(2) == 0 ? Long.MAX_VALUE : a.integer(2);
         PgOutput encoder = new PgOutput(options, a.zone(), a.context().session().style());
         Collector rows = new Collector(a);
-        try (SlotReader reader = slots(a).open(a.isNull(0) ? "" : a.text(0), encoder.publications(), 0)) {
+        SlotSession slots = acknowledges ? slotsToChange(a) : slots(a);
+        try (SlotReader reader = slots.open(a.isNull(0) ? "" : a.text(0), encoder.publications(), 0)) {
             long last = SystemFunctions.services(a).database().slots().position();
             long done = reader.position();
             for (StreamTransaction next;
