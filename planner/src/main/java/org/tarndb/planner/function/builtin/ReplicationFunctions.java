@@ -45,8 +45,8 @@ final class ReplicationFunctions implements FunctionLibrary {
                         "Creates a [slot](change-streams.md#slots).",
                         a -> {
                             SlotSession.requireSupported(a.text(1), a.bool(3));
-                            try (Slots.Created slot = slotsToChange(a).create(
-                                            a.text(0), a.bool(2), a.context().cancellation())) {
+                            try (Slots.Created slot = slotsToChange(a)
+                                    .create(a.text(0), a.bool(2), a.context().cancellation())) {
                                 return row(a.text(0), SystemType.formatLsn(slot.position()));
                             }
                         })
@@ -61,7 +61,8 @@ final class ReplicationFunctions implements FunctionLibrary {
                         "Discards the changes up to a position.",
                         a -> row(
                                 a.text(0),
-                                SystemType.formatLsn(slotsToChange(a).advance(a.text(0), SystemType.parseLsn(a.text(1))))))
+                                SystemType.formatLsn(
+                                        slotsToChange(a).advance(a.text(0), SystemType.parseLsn(a.text(1))))))
                 .volatileResult();
         String tables = " -> table(pubid oid, relid oid, attrs int2vector, qual pg_node_tree)";
         String changes =
