@@ -44,18 +44,19 @@ final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
         for (String kind : List.of("MATERIALIZED VIEW", "VIEW", "TABLE", "SEQUENCE")) {
             drop(kind, objects(kind));
         }
+        // Types precede routines, because a range type owns its constructors.
+        drop(
+                "TYPE",
+                jdbcTemplate.queryForStringList(
+                        "SELECT typname FROM pg_type JOIN pg_namespace n ON n.oid = typnamespace"
+                                + " WHERE typtype IN ('c', 'd', 'e', 'r') AND nspname = ?",
+                        name));
         for (String routine : jdbcTemplate.queryForStringList(
                 "SELECT p.oid::regprocedure::text FROM pg_proc p JOIN pg_namespace n ON n.oid = pronamespace"
                         + " WHERE nspname = ?",
                 name)) {
             jdbcTemplate.execute("DROP ROUTINE IF EXISTS " + routine + " CASCADE");
         }
-        drop(
-                "TYPE",
-                jdbcTemplate.queryForStringList(
-                        "SELECT typname FROM pg_type JOIN pg_namespace n ON n.oid = typnamespace"
-                                + " WHERE typtype IN ('c', 'd', 'e') AND nspname = ?",
-                        name));
         drop(
                 "COLLATION",
                 jdbcTemplate.queryForStringList(

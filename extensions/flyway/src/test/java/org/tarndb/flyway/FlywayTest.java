@@ -66,6 +66,8 @@ class FlywayTest {
                 CREATE INDEX ON customer (id) WHERE online;
                 CREATE TABLE event (day date) PARTITION BY RANGE (day); CREATE TABLE rest PARTITION OF event DEFAULT;
                 CREATE COLLATION plain FROM "C";
+                CREATE TYPE hours AS RANGE (subtype = time);
+                CREATE EXTENSION IF NOT EXISTS pg_trgm;
                 CREATE FUNCTION sign_of(a int) RETURNS int BEGIN ATOMIC SELECT 1; SELECT CASE WHEN a > 0 THEN 1 END; END;
                 INSERT INTO customer (email) SELECT $x$;'$$$x$ || e'\\';';
                 """)
