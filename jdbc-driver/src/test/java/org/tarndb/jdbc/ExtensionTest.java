@@ -189,7 +189,13 @@ class ExtensionTest {
                 assertTrue(String.valueOf(e.getMessage()).contains("needs extension \"routes\""), e.getMessage());
                 try (Connection connection = DriverManager.getConnection(url)) {
                     assertEquals(List.of(2000L), column(connection, "SELECT count(*) FROM trip WHERE r @> 'end'"));
+                    run(connection, "CREATE INDEX ON trip (id) ONLINE");
                     run(connection, "DROP EXTENSION routes CASCADE; CHECKPOINT");
+                }
+                assertState("58P01", () -> driver.connect(url, new Properties())); // The restore point needs it.
+                try (Connection connection = DriverManager.getConnection(url)) {
+                    column(connection, "SELECT tarn_purge_restore_points()");
+                    run(connection, "CHECKPOINT");
                 }
                 try (Connection connection = driver.connect(url, new Properties())) {
                     run(connection, "UPDATE trip SET id = -id");
