@@ -457,6 +457,13 @@ public final class ExecutionContext implements PooledContext {
         return bindings.onDemand;
     }
 
+    /** Returns whether a limit, a cursor or the caller's maximum may leave rows of an operator that opens now unread. */
+    public boolean mayStopEarly() {
+        return bindings.rowGoal != Long.MAX_VALUE
+                || bindings.onDemand
+                || (!bindings.drained && versions instanceof EvaluationContext statement && statement.maxRows() > 0);
+    }
+
     /** Selects the expressions that an on-demand plan evaluates row by row, instead of all that can fail. */
     void setDeferred(Predicate<CompiledExpr> test) {
         bindings.deferred = test;

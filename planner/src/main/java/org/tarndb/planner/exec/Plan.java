@@ -71,6 +71,12 @@ public interface Plan {
         }
     }
 
+    /** Opens this node for a reader that may stop after an unknown number of rows. */
+    default Operator openForFirstRows(ExecutionContext context) {
+        // Any finite goal tells the scans that the reader may stop early.
+        return openFor(Math.min(context.rowGoal(), Long.MAX_VALUE - 1), context);
+    }
+
     /** Implements {@link #open}, which callers use so that EXPLAIN ANALYZE sees every node. */
     Operator createOperator(ExecutionContext context);
 

@@ -206,6 +206,30 @@ class ParallelQueryTest {
         assertFalse(usesWorkers(client, "SELECT sum(g) FROM t"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"g, s DESC LIMIT 20", "g OFFSET 5 FETCH FIRST 20 ROWS WITH TIES"})
+    void doesNotSplitTheInputOfAnIncrementalSortWithALimit(String order) {
+        Client client = openForced();
+        String plan = client.text("EXPLAIN ANALYZE SELECT * FROM t ORDER BY " + order);
+        assertTrue(plan.contains("presorted by 1"), plan);
+        assertFalse(plan.contains("morsels="), plan);
+        assertTrue(usesWorkers(client, "SELECT * FROM t ORDER BY f, " + order));
+    }
+
+    @Test
+    void splitsOnlyTheScansThatACallerWithAMaximumReadsCompletely() {
+        Client client = openForced();
+        scheduler.runUntilIdle();
+        int[] schedules = {0};
+        onSchedule = () -> schedules[0]++;
+        client.session().setMaxRows(2000);
+        client.run("SELECT * FROM t ORDER BY id");
+        client.run("DO 'DECLARE x int; BEGIN SELECT id INTO x FROM t WHERE n + id > 2900; END'");
+        assertEquals(0, schedules[0]);
+        client.run("SELECT sum(g) FROM t");
+        assertTrue(schedules[0] > 0);
+    }
+
     @Test
     void feedsDataStatementsAndCountsEachRowOnce() {
         Client client = openForced();

@@ -46,8 +46,7 @@ public record ParallelPolicy(WorkerPool pool, int maxWorkers, long minBytes, boo
     @Override
     public long morselRows(Plan plan, ExecutionContext context) {
         // These readers may stop early, or record what is read. Reading ahead would be wasted or visible.
-        if (context.rowGoal() != Long.MAX_VALUE
-                || context.isOnDemand()
+        if (context.mayStopEarly()
                 || context.scanGate() != null
                 || context.view().tracksReads()) {
             return 0;

@@ -64,7 +64,7 @@ public record ApproximateTopN(
         long fetched = Limit.evaluateFetch(fetch, context);
         Operator input = keys.size() == 1
                 ? nearlySorted.open(context)
-                : Sort.open(nearlySorted, keys, 1, Limit.saturatedAdd(skipped, fetched), context);
+                : Sort.open(nearlySorted, keys, 1, Limit.saturatedAdd(skipped, fetched), true, context);
         // The offset applies before the sort. Otherwise a late row would push a row of one page into the next as well.
         Operator page = new Limit.LimitOperator(new Completion(input, context), skipped, fetched);
         return new ExternalSort(outputTypes(), keys, context).sort(page);

@@ -33,15 +33,22 @@ public record Sort(Plan input, List<SortKey> keys, int presorted) implements Pla
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return open(input, keys, presorted, Long.MAX_VALUE, context);
+        return open(input, keys, presorted, Long.MAX_VALUE, false, context);
     }
 
-    /** Opens a sort that may omit any row after the first {@code limit}. */
-    static Operator open(Plan input, List<SortKey> keys, int presorted, long limit, ExecutionContext context) {
+    /**
+     * Opens a sort that may omit any row after the first {@code limit}.
+     *
+     * @param mayStop whether the caller may stop reading before the end
+     */
+    static Operator open(
+            Plan input, List<SortKey> keys, int presorted, long limit, boolean mayStop, ExecutionContext context) {
         List<SqlType> types = input.outputTypes();
         ExternalSort sort = new ExternalSort(types, keys, limit, context);
-        return presorted == 0
-                ? sort.sort(input.openForAllRows(context))
-                : new SortedChunks(input.open(context), types, keys.subList(0, presorted), sort::sort);
+        if (presorted == 0) {
+            return sort.sort(input.openForAllRows(context));
+        }
+        Operator rows = mayStop ? input.openForFirstRows(context) : input.open(context);
+        return new SortedChunks(rows, types, keys.subList(0, presorted), sort::sort);
     }
 }

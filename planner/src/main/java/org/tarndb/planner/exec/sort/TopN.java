@@ -72,7 +72,7 @@ public record TopN(
         long skipped = Limit.evaluateOffset(offset, context);
         long fetched = Limit.evaluateFetch(fetch, context);
         long needed = withTies ? Long.MAX_VALUE : Limit.saturatedAdd(skipped, fetched);
-        Operator sorted = Sort.open(input, keys, presorted, needed, context);
+        Operator sorted = Sort.open(input, keys, presorted, needed, fetched < Long.MAX_VALUE, context);
         return withTies
                 ? new TiesOperator(sorted, outputTypes(), keys, skipped, fetched)
                 : new Limit.LimitOperator(sorted, withSkipped ? 0 : skipped, withSkipped ? needed : fetched);

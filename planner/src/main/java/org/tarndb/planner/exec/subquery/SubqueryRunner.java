@@ -152,9 +152,8 @@ public record SubqueryRunner(
     }
 
     private @Nullable Object run(@Nullable Object[] values, ExecutionContext context) {
-        // Any finite goal tells the scans that the reader may stop early.
-        long goal = kind == Kind.EXISTS || kind == Kind.ANY ? Long.MAX_VALUE - 1 : Long.MAX_VALUE;
-        try (Operator rows = plan.openFor(Math.min(goal, context.rowGoal()), context)) {
+        boolean mayStop = kind == Kind.EXISTS || kind == Kind.ANY;
+        try (Operator rows = mayStop ? plan.openForFirstRows(context) : plan.open(context)) {
             return switch (kind) {
                 case SCALAR -> singleValue(rows);
                 case EXISTS -> rows.next() != null;
