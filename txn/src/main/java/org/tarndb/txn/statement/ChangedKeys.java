@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.RestorePoint;
@@ -47,7 +49,10 @@ public final class ChangedKeys {
         }
     }
 
-    private final List<Row> rows = new ArrayList<>();
+    private final IntSupplier positions;
+
+    /** The rows by their positions. */
+    private final TreeMap<Integer, Row> rows = new TreeMap<>();
 
     /** The numbers of rows, by migration ID and table ID. */
     private final Map<List<Long>, Integer> counts = new HashMap<>();
@@ -56,6 +61,11 @@ public final class ChangedKeys {
     private final Map<Long, List<Kept>> open = new HashMap<>();
 
     private List<RestorePoint> points = List.of();
+
+    /** @param positions returns a new position among the transaction's key moves, to which savepoints refer */
+    ChangedKeys(IntSupplier positions) {
+        this.positions = positions;
+    }
 
     /**
      * Reports a locked key that a row is leaving, or taking in place of another. Requires a pin.
@@ -72,7 +82,7 @@ public final class ChangedKeys {
             if (key != null && !kept.isAffected(tip, key)) {
                 return false;
             }
-            rows.add(new Row(kept.migrationId, tableId, abbreviate(description.get())));
+            rows.put(positions.getAsInt(), new Row(kept.migrationId, tableId, abbreviate(description.get())));
             counts.merge(List.of(kept.migrationId, tableId), 1, Integer::sum);
             return isFull(kept.migrationId, kept.table);
         });
@@ -105,14 +115,10 @@ public final class ChangedKeys {
                 : text.substring(0, text.offsetByCodePoints(0, MAX_DESCRIPTION_LENGTH / 2)) + "...";
     }
 
-    int size() {
-        return rows.size();
-    }
-
-    /** Rolls back all rows after the first {@code count}. */
-    void truncate(int count) {
-        while (rows.size() > count) {
-            Row row = rows.remove(rows.size() - 1);
+    /** Rolls back the rows from a position on. */
+    void truncate(int position) {
+        while (!rows.isEmpty() && rows.lastKey() >= position) {
+            Row row = rows.pollLastEntry().getValue();
             counts.merge(List.of(row.migrationId(), row.tableId()), -1, Integer::sum);
             open.remove(row.tableId());
         }
@@ -120,6 +126,6 @@ public final class ChangedKeys {
 
     /** Returns the changes of the transaction's commit with the rows. */
     Changes addTo(Changes changes) {
-        return rows.isEmpty() ? changes : changes.with(new RecordChangedKeys(List.copyOf(rows)));
+        return rows.isEmpty() ? changes : changes.with(new RecordChangedKeys(List.copyOf(rows.values())));
     }
 }

@@ -3,7 +3,9 @@ package org.tarndb.txn.statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.IdMap;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.shared.KeyMoves;
@@ -19,6 +21,7 @@ public final class OwnKeyMoves {
 
     private long heapBytes;
     private boolean isTracked;
+    private @Nullable ChangedKeys changedKeys;
 
     /** Records simultaneous primary key changes, as a map from each row to its new key. */
     public void add(Map<LockKey, byte[]> newKeys) {
@@ -69,8 +72,28 @@ public final class OwnKeyMoves {
         return heapBytes;
     }
 
+    ChangedKeys changedKeys() {
+        if (changedKeys == null) {
+            changedKeys = new ChangedKeys(this::addEmptyBatch);
+        }
+        return changedKeys;
+    }
+
+    private int addEmptyBatch() {
+        batches.add(Map.of());
+        heapBytes += bytesOf(Map.of());
+        return batches.size() - 1;
+    }
+
+    Changes withChangedKeys(Changes changes) {
+        return changedKeys == null ? changes : changedKeys.addTo(changes);
+    }
+
     /** Rolls back all batches after the first {@code count}. */
     void truncate(int count) {
+        if (changedKeys != null) {
+            changedKeys.truncate(count);
+        }
         while (batches.size() > count) {
             heapBytes -= bytesOf(batches.remove(batches.size() - 1));
         }

@@ -75,7 +75,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     private @Nullable SortFiles commitFiles;
 
     private @Nullable OwnKeyMoves keyMoves;
-    private @Nullable ChangedKeys changedKeys;
     private NotificationQueue.@Nullable Batch notifications;
 
     // These two are only tested for changes, so they may overflow.
@@ -393,15 +392,12 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     }
 
     public ChangedKeys changedKeys() {
-        if (changedKeys == null) {
-            changedKeys = new ChangedKeys();
-        }
-        return changedKeys;
+        return keyMoves().changedKeys();
     }
 
     /** Returns the changes of the commit with its {@link ChangedKeys}. */
     public Changes withChangedKeys(Changes committed) {
-        return changedKeys == null ? committed : changedKeys.addTo(committed);
+        return keyMoves == null ? committed : keyMoves.withChangedKeys(committed);
     }
 
     /** Logs the key moves. A cursor follows rows without locking them, and needs all moves that its view includes. */
@@ -534,7 +530,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         private final ConstraintModes constraintModes;
         private final int notificationCount;
         private final int keyMoveCount;
-        private final int changedKeyCount;
 
         private Mark() {
             this.changes = Changes.NONE;
@@ -543,7 +538,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             this.constraintModes = ConstraintModes.INITIAL;
             this.notificationCount = 0;
             this.keyMoveCount = 0;
-            this.changedKeyCount = 0;
         }
 
         Mark(TransactionState state) {
@@ -553,7 +547,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             this.constraintModes = state.constraintModes;
             this.notificationCount = state.notifications == null ? 0 : state.notifications.size();
             this.keyMoveCount = state.keyMoves == null ? 0 : state.keyMoves.batchCount();
-            this.changedKeyCount = state.changedKeys == null ? 0 : state.changedKeys.size();
         }
 
         public final Changes changes() {
@@ -581,9 +574,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         constraintModes = earlier.constraintModes;
         if (keyMoves != null) {
             keyMoves.truncate(earlier.keyMoveCount);
-        }
-        if (changedKeys != null) {
-            changedKeys.truncate(earlier.changedKeyCount);
         }
         if (notifications != null) {
             notifications.truncate(earlier.notificationCount);
