@@ -31,7 +31,14 @@ async function connect(console = address) {
   const { session } = await call('open', '');
   return Object.assign(async text => (await call('run', session, text)).rows?.[0][0], { session });
 }
-const until = async (query, expected, run = sql) => { while (await run(query) !== expected) await pause(20); };
+
+/** Waits until a query returns a value. */
+async function until(query, expected, run = sql) {
+  const deadline = Date.now() + TIMEOUT_MILLIS;
+  for (let actual; (actual = await run(query)) !== expected; await pause(20)) {
+    assert.ok(Date.now() < deadline, `${query} still returns ${actual}`);
+  }
+}
 
 // All scenarios share one window, because the browser's own interface costs more than a small scenario.
 const context = await chromium.launchPersistentContext('', {
@@ -74,7 +81,9 @@ async function see(selector, hasText) {
   }
 }
 const texts = selector => page.locator(selector).allTextContents();
-const press = name => page.press(`button:text-is("${name}"):visible`, 'Enter', { strict: true });
+/** Waits until a button is enabled, and presses it. The page ignores a disabled one. */
+const press = name =>
+  page.press(`button:text-is("${name}"):visible:not([aria-disabled=true])`, 'Enter', { strict: true });
 const idle = () => see('main:has(#results[aria-busy=false])');
 const script = (editor = 'query') =>
   page.evaluate(id => document.querySelector(`#${id}-editor .CodeMirror`).CodeMirror.getValue(), editor);
@@ -131,6 +140,8 @@ async function startBlocked(text) {
   await enter('migration', text);
   await press('Run migration');
   await see('.step .status', 'running');
+  // The page may still show the wait of an earlier migration.
+  await until("SELECT count(*) FROM information_schema.tarn_locks WHERE is_granted = 'NO'", '1');
   await see('#waits td');
 }
 
@@ -442,7 +453,7 @@ const scenarios = {
     await Promise.all([link.lose('reply', /api\/run.*DELETE/s), run('BEGIN; DELETE FROM t')]);
     await see('body.stale #problem');
     link.reconnect();
-    await sql('SELECT FROM t FOR UPDATE');
+    await sql("SET lock_timeout = '1min'; SELECT FROM t FOR UPDATE");
 
     await open('Migrations');
     for (const [part, pattern, meanwhile, verdict] of [
@@ -580,7 +591,9 @@ const scenarios = {
     assert.equal(await sql("SELECT string_agg(indexname, ' ' ORDER BY indexname) FROM pg_indexes WHERE tablename = 't'"),
       'first t_pkey');
 
-    await enter('migration', 'CREATE UNIQUE INDEX fourth ON t ((id / 2)) WITH (max_rows_per_second = 1) ONLINE NOWAIT');
+    // Only the last two rows conflict, so the job cannot fail while it is throttled.
+    await enter('migration',
+      'CREATE UNIQUE INDEX fourth ON t (least(id, 19999)) WITH (max_rows_per_second = 1) ONLINE NOWAIT');
     await press('Run migration');
     await see('#verdict', /^started$/);
     await sql('ALTER JOB fourth SET (max_rows_per_second = DEFAULT)');
@@ -701,6 +714,9 @@ const scenarios = {
     await leads(onB);
     await see('#verdict', /^failed$/);
     await see('#read-only');
+    // The new leader records the failure in the background. Until then, the console asks before a repetition.
+    const outcome = 'SELECT outcome FROM information_schema.tarn_migrations ORDER BY id DESC LIMIT 1';
+    for (const node of [onB, sql]) await until(outcome, 'failed', node);
     await migrate(migration, 'Run migration', /^failed$/);
     await see('#migration-notes .error', '25006');
     assert.equal(await onB('SELECT n FROM t'), '0');

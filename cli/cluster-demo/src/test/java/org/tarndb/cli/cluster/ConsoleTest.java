@@ -45,9 +45,10 @@ class ConsoleTest {
 
     @Test
     void reportsMigrationAcrossChangeOfLeader(@TempDir Path directory) throws Exception {
-        String peers =
-                ";peers=a=127.0.0.1:" + ExternalPrograms.freePort() + ",b=127.0.0.1:" + ExternalPrograms.freePort();
-        String urlA = "jdbc:tarn:" + directory.resolve("a") + peers + ";node=a;election_timeout=3600s";
+        // Both nodes outlast a stall of the machine, so that only a transfer changes the leader.
+        String peers = ";election_timeout=8s;limbo_timeout=60s;peers=a=127.0.0.1:" + ExternalPrograms.freePort()
+                + ",b=127.0.0.1:" + ExternalPrograms.freePort();
+        String urlA = "jdbc:tarn:" + directory.resolve("a") + peers + ";node=a";
         String urlB = "jdbc:tarn:" + directory.resolve("b") + peers + ";node=b";
         try (Connection a = DriverManager.getConnection(urlA);
                 Connection b = DriverManager.getConnection(urlB);
