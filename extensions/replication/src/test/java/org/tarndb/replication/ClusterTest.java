@@ -10,10 +10,12 @@ import static org.tarndb.replication.TestCluster.assertFails;
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
@@ -329,6 +331,51 @@ class ClusterTest {
             assertFails("25006", "follower", () -> cluster.run(follower, rejected));
         }
         cluster.assertReads("1,2,3,4,5,6", follower, "SELECT id FROM t ORDER BY id");
+    }
+
+    @Test
+    @Tag("slow")
+    void newLeaderHasHistoryAndRestorePoints() throws Exception {
+        String history = " FROM information_schema.tarn_migrations";
+        String first = "SELECT (ended, csn_before, statements)" + history + " WHERE id = 1";
+        String leader = cluster.startAll("abc", PATIENT);
+        cluster.run(leader, "CREATE TABLE t AS SELECT i AS id, i AS v FROM generate_series(1, 100) i");
+        cluster.run(leader, "UPDATE t SET v = 0 ONLINE");
+        cluster.runInSecondSession(leader, "SET online_ddl = prefer; BEGIN; ALTER TABLE t DROP v");
+        String entry = cluster.run(leader, first);
+        cluster.run(leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
+        String successor = cluster.write("DELETE FROM t"); // This commit follows the record of the failure.
+
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads(entry, node, first);
+            cluster.assertReads("failed 57P01", node, "SELECT outcome || ' ' || error_code" + history + " WHERE id = 2");
+            cluster.assertReads("5050", node, "SELECT sum(v) FROM t AS OF CSN (SELECT min(csn_before)" + history + ")");
+        }
+
+        cluster.closeSecondConnection(leader); // Its transaction would keep the old files.
+        cluster.run(successor, "CREATE TABLE u AS SELECT i AS id, 'Purged!'::text AS s FROM generate_series(1, 1000) i");
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads("1000", node, "SELECT count(*) FROM u");
+            cluster.replica(node).checkpoint();
+            assertTrue(hasRunWith("Purged!", directory.resolve(node)));
+        }
+        cluster.run(successor, "ALTER TABLE u DROP s ONLINE");
+        cluster.run(successor, "SELECT tarn_purge_restore_points()");
+        cluster.await(() -> !hasRunWith("Purged!", directory));
+    }
+
+    private static boolean hasRunWith(String text, Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".run")).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException | UncheckedIOException e) {
+            return hasRunWith(text, directory); // A node has deleted a file meanwhile.
+        }
     }
 
     @Test

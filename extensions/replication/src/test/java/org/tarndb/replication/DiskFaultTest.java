@@ -301,9 +301,9 @@ class DiskFaultTest {
         cluster.startAll("abc", allowed);
         cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 1 AS v");
         cluster.write(publish);
-        cluster.run("a", backup);
+        cluster.runPatiently("a", backup);
         if (kind.equals("recovered snapshot")) {
-            cluster.run("b", backup);
+            cluster.runPatiently("b", backup);
         }
         String id = cluster.local("b", "cluster_id");
         cluster.close();
@@ -314,7 +314,7 @@ class DiskFaultTest {
             cluster.startAll("abc", allowed);
             cluster.write("UPDATE t SET v = 2");
             cluster.write(publish);
-            cluster.run("a", backup);
+            cluster.runPatiently("a", backup);
             cluster.close();
         }
         for (String node : kind.equals("original") ? List.<String>of() : NODES) {
@@ -331,15 +331,15 @@ class DiskFaultTest {
         cluster.write("UPDATE t SET v = 3");
 
         if (!kind.equals("original")) {
-            assertFails("42710", "another copy of this cluster", () -> cluster.run("b", backup));
-            assertFails("55000", "Another copy", () -> cluster.run(cluster.leader(), publish));
+            assertFails("42710", "another copy of this cluster", () -> cluster.runPatiently("b", backup));
+            assertFails("55000", "Another copy", () -> cluster.write(publish));
             Files.move(directory.resolve("out/backups/nodes"), directory.resolve("deleted"));
             cluster.write(publish + " WITH (takeover = true)");
         }
-        cluster.run("b", backup);
+        cluster.runPatiently("b", backup);
         cluster.write("UPDATE t SET v = 4");
-        cluster.run(cluster.leader(), publish);
-        cluster.run(cluster.leader(), backup);
+        cluster.write(publish);
+        cluster.write(backup);
     }
 
     /** Node b stays down while the original continues, so its own stamp in the repository is current. */
@@ -351,7 +351,7 @@ class DiskFaultTest {
         cluster.startAll("abc", allowed);
         cluster.write("CREATE TABLE IF NOT EXISTS t (v int)");
         cluster.write("SET DATABASE archive " + location);
-        cluster.run("b", "BACKUP TO " + location);
+        cluster.runPatiently("b", "BACKUP TO " + location);
         cluster.stop("b");
         cluster.start("b", "abc", ""); // Its records must wait.
         cluster.write("INSERT INTO t VALUES (0)");
@@ -377,7 +377,7 @@ class DiskFaultTest {
         cluster.start("b", "abc", allowed);
         cluster.write("INSERT INTO t VALUES (2)");
         cluster.assertReads("2", "b", "SELECT max(v) FROM t");
-        assertFails("42710", "another copy of this cluster", () -> cluster.run("b", "BACKUP TO " + location));
+        assertFails("42710", "another copy of this cluster", () -> cluster.runPatiently("b", "BACKUP TO " + location));
         cluster.await(
                 () -> cluster.run(cluster.leader(), "SELECT count(archive_error) FROM information_schema.tarn_database")
                         .equals("1"));

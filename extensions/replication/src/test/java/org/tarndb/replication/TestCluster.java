@@ -121,6 +121,11 @@ final class TestCluster {
         }
     }
 
+    /** Runs an idempotent statement on a node, and repeats it while an election prevents it. */
+    void runPatiently(String node, String sql) throws Exception {
+        await(() -> tryRun(node, sql) != null);
+    }
+
     /** Waits until a node can answer a query, and checks the result. */
     void assertReads(String expected, String node, String sql) throws Exception {
         await(() -> {
