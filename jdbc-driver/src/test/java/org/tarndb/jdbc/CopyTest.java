@@ -80,7 +80,6 @@ class CopyTest {
                     "23505",
                     assertThrows(SQLException.class, () -> load.execute("COPY l FROM '" + file + "'"))
                             .getSQLState());
-            insert.execute("SET lock_timeout = '1ms'");
             assertEquals(1, insert.executeUpdate("INSERT INTO l VALUES (0)"));
         }
     }

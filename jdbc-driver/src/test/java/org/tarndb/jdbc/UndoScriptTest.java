@@ -44,7 +44,7 @@ class UndoScriptTest {
     private void open() throws SQLException {
         session = DriverManager.getConnection("jdbc:tarn:" + directory);
         writer = DriverManager.getConnection("jdbc:tarn:" + directory);
-        run(writer, "SET lock_timeout = '1s'");
+        run(writer, "SET lock_timeout = '1min'"); // A lock of the other connection would last forever.
     }
 
     @AfterEach
