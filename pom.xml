@@ -968,7 +968,8 @@
       <properties>
         <test.shaded.groups>shaded-jar | shaded-jar-strict</test.shaded.groups>
         <test.archive.excluded.groups/>
-        <test.excluded.groups>nightly | interop | slow | application</test.excluded.groups>
+        <!-- The shaded jar runs all SQL scripts, so the driver's module need not. -->
+        <test.excluded.groups>nightly | interop | slow | application | shaded-jar-strict</test.excluded.groups>
         <cyclonedx.phase>prepare-package</cyclonedx.phase>
       </properties>
       <build>

@@ -141,9 +141,13 @@ class BackfillTest {
         smallTablesMatchBlockingForm(migration);
     }
 
+    static List<Migration> migrationsForPostgres() throws IOException {
+        return Sweep.nightlySample(migrations().toList(), System.getProperty("migrations") == null ? 4 : 1);
+    }
+
     @Tag("interop")
     @ParameterizedTest
-    @MethodSource("migrations")
+    @MethodSource("migrationsForPostgres")
     void largeTablesMatchPostgres(Migration migration) throws SQLException {
         try (Connection reference = DriverManager.getConnection(PostgresServer.url())) {
             run(reference, EMPTY_SCHEMA);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.ChildJvm;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests ALTER TABLE ... ONLINE together with open transactions, backups and a killed process. */
 @Timeout(600)
@@ -237,7 +238,8 @@ class OnlineAlterTest {
             load(db);
         }
         Random random = new Random(1);
-        for (int round = 0; round < Integer.getInteger("kills", 3); round++) {
+        int kills = Integer.getInteger("kills", 3 / Sweep.nightlyStride(3));
+        for (int round = 0; round < kills; round++) {
             Process child = ChildJvm.of(Child.class.getName(), url("db", engine), Long.toString(random.nextLong()))
                     .redirectErrorStream(true)
                     .start();

@@ -52,9 +52,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.LogPosition;
 
@@ -290,9 +292,13 @@ class DiskFaultTest {
         }
     }
 
+    static List<String> kindsOfCluster() {
+        return Sweep.nightlySample(List.of("original", "snapshot", "copy", "recovered copy", "recovered snapshot"), 2);
+    }
+
     /** Without origin files, a copy is like a snapshot of the volumes. */
     @ParameterizedTest
-    @ValueSource(strings = {"original", "copy", "snapshot", "recovered copy", "recovered snapshot"})
+    @MethodSource("kindsOfCluster")
     @Tag("slow")
     void onlyTheOriginalClusterContinuesItsBackupsAndPublishedTables(String kind) throws Exception {
         String allowed = ";allowed_locations=" + directory.resolve("out");

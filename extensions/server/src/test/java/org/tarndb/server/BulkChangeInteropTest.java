@@ -93,7 +93,7 @@ class BulkChangeInteropTest {
             }
             TABLES.forEach(table -> copy.put(table, new TreeMap<>()));
             Random random = new Random(Sweep.seed());
-            int rounds = Integer.getInteger("rounds", 300);
+            int rounds = Integer.getInteger("rounds", 300 / Sweep.nightlyStride(3));
             int rejected = 0;
             for (int round = 0; round < rounds; round++) {
                 rejected += runTransaction(tarn, postgres, random, round) ? 0 : 1;

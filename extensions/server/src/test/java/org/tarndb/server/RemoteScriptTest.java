@@ -8,6 +8,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.jdbc.SqlScriptTest;
+import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.Sweep;
 
 /** Runs the driver's SQL scripts through pgjdbc. */
@@ -17,7 +18,9 @@ class RemoteScriptTest {
 
     static List<Path> scripts() throws IOException {
         List<Path> scripts = SqlScriptTest.find(SCRIPTS);
-        return System.getProperty("scripts") == null ? Sweep.sample(scripts, 20) : scripts;
+        return System.getProperty("scripts") == null
+                ? Sweep.nightlySample(Sweep.sample(scripts, 20), ExternalPrograms.ENABLED ? 4 : 1)
+                : scripts;
     }
 
     @ParameterizedTest

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.registry.DatabaseRegistry;
 import org.tarndb.storage.catalog.IndexDef;
@@ -43,6 +45,7 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.testkit.YieldingFileSystem;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.job.JobOptions;
@@ -266,15 +269,20 @@ class VectorIndexTest {
         assertTrue(recall(db, 20, "id % 100 + 1 > 99", id -> id % 100 == 99) >= 0.95);
     }
 
+    static List<Arguments> changesOfDistribution() {
+        return Sweep.nightlySample(
+                List.of(
+                        Arguments.of("cosine", "<=>", "clustered", "gaussian", 24),
+                        Arguments.of("l2", "<->", "positive", "scaled", 2),
+                        Arguments.of("l2", "<->", "scaled", "positive", 32),
+                        Arguments.of("ip", "<#>", "scaled", "sparse", 32)),
+                4);
+    }
+
     /** The centroids are computed for the first distribution, and do not fit the second. */
     @ParameterizedTest
     @Tag("slow")
-    @CsvSource({
-        "cosine, <=>, clustered, gaussian, 24",
-        "l2, <->, positive, scaled, 2",
-        "l2, <->, scaled, positive, 32",
-        "ip, <#>, scaled, sparse, 32"
-    })
+    @MethodSource("changesOfDistribution")
     void keepsRecallWhenDataMovesAwayFromCentroids(
             String metric, String operator, String first, String second, int dimensions) throws SQLException {
         this.operator = operator;
@@ -677,9 +685,14 @@ class VectorIndexTest {
         }
     }
 
+    static List<String> enginesForPowerLoss() {
+        return Sweep.nightlySample(
+                List.of("lsm;memtable_size=64KB;large_value_size=60B", "lsm;memtable_size=64KB", "memory"), 3);
+    }
+
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(strings = {"memory", "lsm;memtable_size=64KB", "lsm;memtable_size=64KB;large_value_size=60B"})
+    @MethodSource("enginesForPowerLoss")
     void resumesBuildsAfterPowerLoss(String engine) throws SQLException {
         SimulatedFileSystem files = new SimulatedFileSystem();
         for (int round = 0; round < 10; round++) {

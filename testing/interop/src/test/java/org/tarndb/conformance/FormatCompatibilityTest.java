@@ -51,7 +51,7 @@ import org.tarndb.storage.testkit.Sweep;
 class FormatCompatibilityTest {
     private static final Path RELEASES = Path.of("src/test/formats");
     static final String PASSPHRASE = ";encryption_key=a passphrase";
-    private static final String RAW_KEY = ";encryption_key=" + "0123456789abcdef".repeat(4);
+    static final String RAW_KEY = ";encryption_key=" + "0123456789abcdef".repeat(4);
 
     /** The position, the size, the digest and the start of each message of the slot. */
     private static final String MESSAGES = "SELECT lsn, length(data), md5(data),"
@@ -68,11 +68,11 @@ class FormatCompatibilityTest {
         }
     }
 
-    /** The first tier opens every release. The slower tests use every other one, except in the nightly profile. */
+    /** The first tier opens every release. The slower tests use every third one, unless the budget is raised. */
     static List<Path> sampledReleases() throws IOException {
         List<Path> newestFirst = new ArrayList<>(releases());
         Collections.reverse(newestFirst);
-        return Sweep.nightlySample(newestFirst, ExternalPrograms.ENABLED ? 2 : 1);
+        return Sweep.nightlySample(newestFirst, ExternalPrograms.ENABLED ? 3 : 1);
     }
 
     @Nested

@@ -240,7 +240,7 @@ class FormatUpgradeTest {
     @Test
     @Tag("slow")
     void restoresBackupWithEncryption() throws Exception {
-        String secret = FormatCompatibilityTest.PASSPHRASE;
+        String secret = FormatCompatibilityTest.RAW_KEY; // Each use of a passphrase takes seconds.
         try (Connection connection = open("keyholder;allowed_locations=*" + secret)) {
             query(
                     connection,

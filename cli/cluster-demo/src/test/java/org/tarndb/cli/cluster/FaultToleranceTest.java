@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.cli.cluster.Nemesis.Fault;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * A test in the style of Jepsen. Each round starts index builds and online changes of tables, injects one fault into
@@ -32,8 +33,9 @@ import org.tarndb.cli.cluster.Nemesis.Fault;
 @EnabledOnOs(OS.LINUX)
 class FaultToleranceTest {
     /** The first rounds, which all hit the leader. Later rounds are random. */
-    private static final List<Fault> SHORT_RUN = List.of(
-            Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.BLACKOUT, Fault.DAMAGE, Fault.REPLACE);
+    private static final List<Fault> SHORT_RUN = Sweep.nightlySample(
+            List.of(Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.BLACKOUT, Fault.DAMAGE, Fault.REPLACE),
+            System.getProperty("rounds") == null ? 2 : 1);
 
     private static final Set<Fault> SLOW = Set.of(Fault.OUTRUN, Fault.REPLACE, Fault.WIPE, Fault.KILL_ALL);
 

@@ -19,6 +19,7 @@ import org.tarndb.snapshots.testkit.SimulatedCrash;
 import org.tarndb.snapshots.testkit.StoreCall;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.snapshots.testkit.StoreFaults;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests that publishing two tables to S3 is atomic when the publisher fails at any metadata write. */
 @Tag("interop")
@@ -93,7 +94,8 @@ class S3AtomicPublishTest {
             assertTrue(publish(sql, ++round, never));
             assertEquals(METADATA_WRITES, never.metadataWrites.size(), never.metadataWrites::toString);
             assertEquals(round, publishedValue(sql, "without faults"));
-            for (int failingWriteIndex = 0; failingWriteIndex < METADATA_WRITES; failingWriteIndex++) {
+            int stride = Sweep.nightlyStride(2);
+            for (int failingWriteIndex = 0; failingWriteIndex < METADATA_WRITES; failingWriteIndex += stride) {
                 for (Fault fault : Fault.values()) {
                     runOnce(sql, ++round, new FaultAtWrite(fault, failingWriteIndex));
                 }
