@@ -27,6 +27,8 @@ import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.SimulatedFileSystem.Fault;
+import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
@@ -372,6 +374,23 @@ class RestorePointTest {
             });
         }
         assertEquals(Set.of("[]", "[[failed, 57P01, false]]", "[[committed, null, true]]"), seen);
+    }
+
+    @Test
+    void recordsInterruptionOnceDiskHasSpace() {
+        create();
+        run("BEGIN", "ALTER TABLE t DROP s");
+        files = files.crash(1);
+        scheduler.close();
+        scheduler = new DeterministicScheduler(1);
+        scheduler.holdFutureActors(name -> name.contains("journal"));
+        open(DIRECTORY);
+        files.fail(Operation.WRITE, "**/journal/*", 0, 1, Fault.DISK_FULL);
+        scheduler.background("journal").release();
+        scheduler.runUntilIdle();
+        check("[[running]]", "SELECT outcome" + VIEW);
+        run("DELETE FROM t");
+        check("[[failed, 57P01]]", "SELECT outcome, error_code" + VIEW);
     }
 
     @Test

@@ -149,8 +149,12 @@ public final class MigrationHistory {
             for (MigrationEntry entry : MigrationLog.entries(tip)) {
                 if (entry.isRunning() && !hasJob(tip.catalog(), entry.jobId())) {
                     String message = "migration was interrupted by a shutdown, a crash or a change of the leader";
-                    changes.add(new CatalogChange.RecordMigration(
-                            entry.aborted(ErrorCode.ADMIN_SHUTDOWN.sqlState(), message, nowMicros())));
+                    CatalogChange failure = new CatalogChange.RecordMigration(
+                            entry.aborted(ErrorCode.ADMIN_SHUTDOWN.sqlState(), message, nowMicros()));
+                    changes.add(failure);
+                    // The commit can roll back, as on a full disk.
+                    context.abandonedObjects.add(
+                            version -> isRunning(version, entry.id()) ? List.of(failure) : List.of());
                 }
             }
             if (!changes.isEmpty()) {
@@ -158,6 +162,15 @@ public final class MigrationHistory {
             }
         } catch (TarnException e) {
             FileErrors.requireDamage(e); // A damaged history must not keep the tables from being read.
+        }
+    }
+
+    private boolean isRunning(DatabaseVersion version, long id) {
+        try (Pin pin = context.stores.pin()) {
+            MigrationEntry stored = MigrationLog.find(version, id);
+            return stored != null && stored.isRunning();
+        } catch (TarnException e) {
+            return false; // An unreadable history must not fail the transactions that repeat a record.
         }
     }
 
