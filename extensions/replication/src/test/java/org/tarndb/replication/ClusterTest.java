@@ -343,17 +343,20 @@ class ClusterTest {
         cluster.run(leader, "UPDATE t SET v = 0 ONLINE");
         cluster.runInSecondSession(leader, "SET online_ddl = prefer; BEGIN; ALTER TABLE t DROP v");
         String entry = cluster.run(leader, first);
-        cluster.run(leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
+        cluster.run(
+                leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
         String successor = cluster.write("DELETE FROM t"); // This commit follows the record of the failure.
 
         for (String node : List.of("a", "b", "c")) {
             cluster.assertReads(entry, node, first);
-            cluster.assertReads("failed 57P01", node, "SELECT outcome || ' ' || error_code" + history + " WHERE id = 2");
+            cluster.assertReads(
+                    "failed 57P01", node, "SELECT outcome || ' ' || error_code" + history + " WHERE id = 2");
             cluster.assertReads("5050", node, "SELECT sum(v) FROM t AS OF CSN (SELECT min(csn_before)" + history + ")");
         }
 
         cluster.closeSecondConnection(leader); // Its transaction would keep the old files.
-        cluster.run(successor, "CREATE TABLE u AS SELECT i AS id, 'Purged!'::text AS s FROM generate_series(1, 1000) i");
+        cluster.run(
+                successor, "CREATE TABLE u AS SELECT i AS id, 'Purged!'::text AS s FROM generate_series(1, 1000) i");
         for (String node : List.of("a", "b", "c")) {
             cluster.assertReads("1000", node, "SELECT count(*) FROM u");
             cluster.replica(node).checkpoint();

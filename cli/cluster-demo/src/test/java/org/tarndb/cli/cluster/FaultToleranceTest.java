@@ -34,7 +34,14 @@ import org.tarndb.storage.testkit.Sweep;
 class FaultToleranceTest {
     /** The first rounds, which all hit the leader. Later rounds are random. */
     private static final List<Fault> SHORT_RUN = Sweep.nightlySample(
-            List.of(Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.BLACKOUT, Fault.DAMAGE, Fault.REPLACE),
+            List.of(
+                    Fault.ISOLATE,
+                    Fault.PAUSE,
+                    Fault.MUTE,
+                    Fault.FULL_DISK,
+                    Fault.BLACKOUT,
+                    Fault.DAMAGE,
+                    Fault.REPLACE),
             System.getProperty("rounds") == null ? 2 : 1);
 
     private static final Set<Fault> SLOW = Set.of(Fault.OUTRUN, Fault.REPLACE, Fault.WIPE, Fault.KILL_ALL);
