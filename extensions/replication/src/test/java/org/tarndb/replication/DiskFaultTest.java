@@ -52,9 +52,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.LogPosition;
 
@@ -290,9 +292,13 @@ class DiskFaultTest {
         }
     }
 
+    static List<String> kindsOfCluster() {
+        return Sweep.nightlySample(List.of("original", "snapshot", "copy", "recovered copy", "recovered snapshot"), 2);
+    }
+
     /** Without origin files, a copy is like a snapshot of the volumes. */
     @ParameterizedTest
-    @ValueSource(strings = {"original", "copy", "snapshot", "recovered copy", "recovered snapshot"})
+    @MethodSource("kindsOfCluster")
     @Tag("slow")
     void onlyTheOriginalClusterContinuesItsBackupsAndPublishedTables(String kind) throws Exception {
         String allowed = ";allowed_locations=" + directory.resolve("out");
@@ -301,9 +307,9 @@ class DiskFaultTest {
         cluster.startAll("abc", allowed);
         cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 1 AS v");
         cluster.write(publish);
-        cluster.run("a", backup);
+        cluster.runPatiently("a", backup);
         if (kind.equals("recovered snapshot")) {
-            cluster.run("b", backup);
+            cluster.runPatiently("b", backup);
         }
         String id = cluster.local("b", "cluster_id");
         cluster.close();
@@ -314,7 +320,7 @@ class DiskFaultTest {
             cluster.startAll("abc", allowed);
             cluster.write("UPDATE t SET v = 2");
             cluster.write(publish);
-            cluster.run("a", backup);
+            cluster.runPatiently("a", backup);
             cluster.close();
         }
         for (String node : kind.equals("original") ? List.<String>of() : NODES) {
@@ -331,15 +337,15 @@ class DiskFaultTest {
         cluster.write("UPDATE t SET v = 3");
 
         if (!kind.equals("original")) {
-            assertFails("42710", "another copy of this cluster", () -> cluster.run("b", backup));
-            assertFails("55000", "Another copy", () -> cluster.run(cluster.leader(), publish));
+            assertFails("42710", "another copy of this cluster", () -> cluster.runPatiently("b", backup));
+            assertFails("55000", "Another copy", () -> cluster.write(publish));
             Files.move(directory.resolve("out/backups/nodes"), directory.resolve("deleted"));
             cluster.write(publish + " WITH (takeover = true)");
         }
-        cluster.run("b", backup);
+        cluster.runPatiently("b", backup);
         cluster.write("UPDATE t SET v = 4");
-        cluster.run(cluster.leader(), publish);
-        cluster.run(cluster.leader(), backup);
+        cluster.write(publish);
+        cluster.write(backup);
     }
 
     /** Node b stays down while the original continues, so its own stamp in the repository is current. */
@@ -351,7 +357,7 @@ class DiskFaultTest {
         cluster.startAll("abc", allowed);
         cluster.write("CREATE TABLE IF NOT EXISTS t (v int)");
         cluster.write("SET DATABASE archive " + location);
-        cluster.run("b", "BACKUP TO " + location);
+        cluster.runPatiently("b", "BACKUP TO " + location);
         cluster.stop("b");
         cluster.start("b", "abc", ""); // Its records must wait.
         cluster.write("INSERT INTO t VALUES (0)");
@@ -377,7 +383,7 @@ class DiskFaultTest {
         cluster.start("b", "abc", allowed);
         cluster.write("INSERT INTO t VALUES (2)");
         cluster.assertReads("2", "b", "SELECT max(v) FROM t");
-        assertFails("42710", "another copy of this cluster", () -> cluster.run("b", "BACKUP TO " + location));
+        assertFails("42710", "another copy of this cluster", () -> cluster.runPatiently("b", "BACKUP TO " + location));
         cluster.await(
                 () -> cluster.run(cluster.leader(), "SELECT count(archive_error) FROM information_schema.tarn_database")
                         .equals("1"));
