@@ -332,14 +332,25 @@ class UndoScriptTest {
         assertFails("55000", "already undone", () -> run(session, first));
     }
 
-    @Test
-    void rejectsSecondUndoAfterFirstHasLostItsRestorePoint() throws SQLException {
-        run(writer, "CREATE TABLE u (a int); INSERT INTO u VALUES (1)");
-        migrate("DELETE FROM u");
+    @ParameterizedTest
+    @ValueSource(strings = {"u", "credential"}) // The history hides the literals of statements with the second name.
+    void rejectsSecondUndoAfterFirstHasLostItsRestorePoint(String table) throws SQLException {
+        run(writer, "CREATE TABLE " + table + " (a int); INSERT INTO " + table + " VALUES (1)");
+        migrate("DELETE FROM " + table);
         String script = script();
         run(session, script);
         run(session, "SELECT tarn_purge_restore_points(2)");
         assertFails("55000", "migration 2 has already undone", () -> run(session, script));
+    }
+
+    @Test
+    void undoesSeveralMigrationsOfTableWithSecrets() throws SQLException {
+        run(writer, "CREATE TABLE password_reset (id int PRIMARY KEY, v int); INSERT INTO password_reset VALUES (1, 1)");
+        migrate("UPDATE password_reset SET v = 2");
+        migrate("UPDATE password_reset SET v = 3");
+        run(session, query("SELECT tarn_undo(2)").get(0));
+        run(session, query("SELECT tarn_undo(1)").get(0));
+        assertEquals(List.of("1"), query("SELECT v FROM password_reset"));
     }
 
     @ParameterizedTest

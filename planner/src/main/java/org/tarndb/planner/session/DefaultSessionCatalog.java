@@ -92,7 +92,6 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     @Override
     public void startUndo(long migrationId, List<String> objects, EvaluationContext context) {
         UndoneMigration undone = findAuthorized(migrationId, context);
-        undone.requireNotUndone(engine.database());
         checkUntilCommit(
                 List.of(migrationId),
                 (version, cancellation) -> undone.requireLast(engine.database(), version.catalog()),

@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.planner.settings.SessionSettings;
+import org.tarndb.planner.undo.UndoneMigration;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -79,7 +80,7 @@ final class MigrationRecorder {
     }
 
     private static String hide(String sql) {
-        return Passwords.redact(Passwords.withoutLiterals(sql));
+        return UndoneMigration.withUndoneId(Passwords.redact(Passwords.withoutLiterals(sql)), sql);
     }
 
     private static MigrationEntry.Origin withoutLiterals(MigrationEntry.Origin origin, boolean hasSecrets) {

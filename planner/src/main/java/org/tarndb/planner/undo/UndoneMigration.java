@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -195,6 +196,12 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return "SELECT tarn_undo_start(" + id + ",";
     }
 
+    /** Returns a statement's text without literals, with the ID restored if the statement starts an undo. */
+    public static String withUndoneId(String withoutLiterals, String sql) {
+        Matcher call = START_CALL.matcher(sql);
+        return call.find() ? withoutLiterals.replace("SELECT tarn_undo_start(?,", call.group()) : withoutLiterals;
+    }
+
     /** Returns those of some objects, given by their {@linkplain #label labels}, that have been altered since. */
     List<String> altered(Collection<String> objects, Catalog current, SessionCatalog session) {
         Map<String, Set<String>> migrated = dump(after(), session);
@@ -222,9 +229,15 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         }
     }
 
-    /** Throws OBJECT_NOT_IN_STATE if a later migration has affected the same tables, and is not undone. */
+    /** Throws OBJECT_NOT_IN_STATE if a later migration that is not undone has undone this one or affected its tables. */
     public void requireLast(Database database, Catalog current) {
-        requireNoLaterWrites(database, current);
+        List<MigrationEntry> entries = database.migrations().entries();
+        long undoId = undoInEffect(entries, entry); // That undo may have lost its restore point.
+        if (undoId != 0) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE, refusal("migration " + undoId + " has already undone it"));
+        }
+        requireNoLaterWrites(entries, current);
         for (TableDef table : after().tables()) {
             TableDef now = current.table(table.id());
             if (now != null && table.isPartitioned() && !table.equals(before().table(table.id()))) {
@@ -241,15 +254,6 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         }
     }
 
-    /** Throws OBJECT_NOT_IN_STATE if an undo is in effect that {@link #requireLast} misses, as it has no restore point. */
-    public void requireNotUndone(Database database) {
-        List<MigrationEntry> entries = database.migrations().entries();
-        long undoId = undoInEffect(entries, entry);
-        if (undoId != 0 && database.migrations().restorePoint(undoId) == null) {
-            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, alreadyUndone(undoId));
-        }
-    }
-
     /** Returns the ID of a migration that has undone another and has not been undone itself, or 0. */
     private static long undoInEffect(List<MigrationEntry> entries, MigrationEntry undone) {
         return entries.stream()
@@ -262,22 +266,18 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 .orElse(0);
     }
 
-    private String alreadyUndone(long undoId) {
-        return refusal("migration " + undoId + " has already undone it");
-    }
-
     private void requireKnown(TableDef table, boolean isKnown) {
         requireUnaltered(isKnown ? List.of() : List.of(table.describe()));
     }
 
-    private void requireNoLaterWrites(Database database, Catalog current) {
+    private void requireNoLaterWrites(List<MigrationEntry> entries, Catalog current) {
         Deque<RestorePoint> inEffect = new ArrayDeque<>();
         for (RestorePoint other : current.restorePoints()) {
             List<Long> shared = Lists.filter(other.tableIds(), this::affects);
             if (other.csn() <= point.csn() || shared.isEmpty()) {
                 continue;
             }
-            long undoneId = undoneBy(database, other.migrationId());
+            long undoneId = undoneBy(entries, other.migrationId());
             // A row that an undo has inserted again has another hidden ID.
             boolean keepsKeys = Lists.allMatch(
                     shared,
@@ -291,10 +291,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         if (!inEffect.isEmpty()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    undoneBy(database, inEffect.getLast().migrationId()) == entry.id()
-                            ? alreadyUndone(inEffect.getLast().migrationId())
-                            : refusal("the later migration "
-                                    + inEffect.getFirst().migrationId() + " has changed the same tables"));
+                    refusal("the later migration " + inEffect.getFirst().migrationId() + " has changed the same tables"));
         }
     }
 
@@ -313,8 +310,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     }
 
     /** Returns the ID of the migration that a migration has undone, or 0. */
-    private static long undoneBy(Database database, long id) {
-        return database.migrations().entries().stream()
+    private static long undoneBy(List<MigrationEntry> entries, long id) {
+        return entries.stream()
                 .filter(other -> other.id() == id)
                 .mapToLong(UndoneMigration::undoneBy)
                 .findFirst()
