@@ -256,6 +256,25 @@ class RestorePointTest {
                 "SELECT user_name, count(restore_point_until)" + VIEW + " GROUP BY 1 ORDER BY 1");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "DROP TABLE a; DROP TABLE b; DROP TABLE c; DROP TABLE d, '[[1], [2], [5], [6]]'",
+        "'DROP TABLE a, b, c', '[[1], [2]]'",
+    })
+    void otherUserCannotDisplaceEqualShareOfSpace(String drops, String kept) {
+        open(DIRECTORY);
+        run("CREATE USER other", "GRANT CREATE ON SCHEMA public TO other", "SET DATABASE max_restore_point_size '1MB'");
+        for (String table : List.of("t", "u", "a", "b", "c", "d")) {
+            // Each of the other user's tables takes 30% of the space, and the first two 20% together.
+            run("CREATE TABLE " + table + " AS SELECT repeat('x', 1000) AS s FROM generate_series(1, "
+                    + (table.compareTo("t") < 0 ? 300 : 100) + ")");
+            run(table.compareTo("t") < 0 ? "ALTER TABLE " + table + " OWNER TO other" : "SELECT");
+        }
+        run("SET online_ddl = prefer", "DROP TABLE t", "DROP TABLE u", "SET SESSION AUTHORIZATION other");
+        run(drops.split(";", 0));
+        check(kept, "SELECT id" + VIEW + " WHERE restore_point_until IS NOT NULL");
+    }
+
     @Test
     void stagedBatchIsBatch() {
         options = TestStorage.LSM.optionsWithShadowTables();

@@ -1,18 +1,22 @@
 package org.tarndb.txn.shared;
 
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
@@ -252,18 +256,49 @@ public final class RestorePoints {
                 : new ArrayList<>(
                         counted.stream().map(point -> new Size(point, 0, 0)).toList());
         sizes.sort(Comparator.comparing(size -> size.point.loss()));
-        Set<Long> kept = new HashSet<>();
-        for (Size size : sizes) { // One that is too large displaces no other.
-            if (size.bytes <= freeBytes && size.definitionBytes <= heapBytes) {
-                freeBytes -= size.bytes;
-                heapBytes -= size.definitionBytes;
-                kept.add(size.point.migrationId());
-            }
-        }
+        Set<Long> kept = allot(sizes, freeBytes, heapBytes);
         return catalog.restorePoints().stream()
                 .map(RestorePoint::migrationId)
                 .filter(id -> !kept.contains(id))
                 .toList();
+    }
+
+    /**
+     * Returns the migration IDs of the restore points that get space. Each user's get it in the order of the list, and
+     * the user who then has the least goes next, so that nobody can displace an equal share (max-min fairness).
+     */
+    private static Set<Long> allot(List<Size> sizes, long limitBytes, long heapBytes) {
+        Map<Long, Deque<Size>> queues = new TreeMap<>();
+        sizes.forEach(size -> queues.computeIfAbsent(size.point.userId(), id -> new ArrayDeque<>())
+                .add(size));
+        Map<Long, Double> shares = new HashMap<>();
+        ToDoubleFunction<Size> shareWith = size -> shares.getOrDefault(size.point.userId(), 0.0)
+                + Math.max(size.bytes / (limitBytes + 1.0), (double) size.definitionBytes / heapBytes);
+        Comparator<Size> order = Comparator.comparing((Size size) -> size.point.loss() == Loss.NONE)
+                .thenComparingDouble(shareWith);
+        Set<Long> kept = new HashSet<>();
+        long freeBytes = limitBytes;
+        long freeHeapBytes = heapBytes;
+        while (true) {
+            Deque<Size> next = null;
+            for (Deque<Size> queue : queues.values()) {
+                while (!queue.isEmpty()
+                        && (queue.element().bytes > freeBytes || queue.element().definitionBytes > freeHeapBytes)) {
+                    queue.remove(); // One that is too large displaces no other.
+                }
+                if (!queue.isEmpty() && (next == null || order.compare(queue.element(), next.element()) < 0)) {
+                    next = queue;
+                }
+            }
+            if (next == null) {
+                return kept;
+            }
+            Size size = next.remove();
+            shares.put(size.point.userId(), shareWith.applyAsDouble(size));
+            freeBytes -= size.bytes;
+            freeHeapBytes -= size.definitionBytes;
+            kept.add(size.point.migrationId());
+        }
     }
 
     /** The space of a restore point, and the part of it that its definitions take on the heap. */
