@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -30,6 +31,9 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.SimulatedFileSystem.Fault;
+import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -562,6 +566,40 @@ class ReplicationTest {
                             .sum()
                     < MEGABYTE);
         }
+    }
+
+    private static boolean hasPurgedValue(Node node) {
+        return node.files.allFiles().stream()
+                .anyMatch(file ->
+                        new String(node.files.contents(file), StandardCharsets.ISO_8859_1).contains("large value 1"));
+    }
+
+    /** Leaves a deleted value in the second node's runs, and purges it while that node can create only some more. */
+    private void purgeWithFailingDisk(int runs) {
+        cluster.write((db, transaction) -> {
+            for (long key = 1; key <= 200; key++) {
+                db.insert(transaction, key, key == 1 ? 5L : 2L);
+            }
+        });
+        second.run(second.db.database::dump);
+        cluster.write((db, transaction) -> db.delete(transaction, 1));
+        second.files.fail(Operation.CREATE, "**.run*", runs, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
+        Call<?> purge = first.client(() -> first.db.database.purgeRestorePoints(null, false, Cancellation.never()));
+        cluster.settle();
+        purge.result();
+        assertTrue(hasPurgedValue(second));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2}) // The dump fails, or the compaction.
+    void followerCompletesPurgeAfterDiskError(int runs) {
+        purgeWithFailingDisk(runs);
+        second.files.clearFaults();
+        for (int i = 0; i < 5; i++) {
+            cluster.settle();
+        }
+        assertFalse(hasPurgedValue(second));
+        assertEquals(199, second.db.rows().size());
     }
 
     @Test

@@ -104,7 +104,10 @@ public final class Checkpointer implements MaintenanceScheduler {
     private final List<Request> awaitingCompaction = new ArrayList<>();
     private long backoffNanos;
     private boolean retryScheduled;
-    private boolean checkpointsAfterCompaction;
+    /** The tables whose {@linkplain #requestRewrite rewrite} has not ended, or null. */
+    private @Nullable Predicate<TableDef> rewritten;
+
+    private boolean isRewriting;
     private boolean snapshotsMayBeStale;
     private long timerNanos = Waits.NO_DEADLINE;
     private long timerCsn;
@@ -268,14 +271,16 @@ public final class Checkpointer implements MaintenanceScheduler {
         }
     }
 
-    /** Starts a dump, a full compaction of the selected tables and then a checkpoint, without waiting for them. */
+    /**
+     * Starts a dump, a full compaction of the selected tables and then a checkpoint, without waiting for them. After a
+     * failure, they start again.
+     */
     public synchronized void requestRewrite(Predicate<TableDef> tables) {
         if (!closed) {
             request(
                     () -> {
-                        dumpAll();
-                        maintenance.requestFullCompaction(tables);
-                        checkpointsAfterCompaction = true;
+                        rewritten = rewritten == null ? tables : rewritten.or(tables);
+                        isRewriting = false;
                     },
                     false);
         }
@@ -448,6 +453,11 @@ public final class Checkpointer implements MaintenanceScheduler {
 
     private void doDueWork() {
         maintenance.advanceOpenVersions();
+        if (rewritten != null && !isRewriting && mayRetry()) {
+            dumpAll();
+            maintenance.requestFullCompaction(rewritten);
+            isRewriting = true;
+        }
         StorageUsage usage = measure();
         boolean dumpDue = usage.dumpDue() && mayRetry();
 
@@ -476,9 +486,11 @@ public final class Checkpointer implements MaintenanceScheduler {
         maintenance.sweep();
         if (!maintenance.isCompactingFully()) {
             completeCompactionRequests(null);
-            if (checkpointsAfterCompaction) {
-                checkpointsAfterCompaction = false;
-                requestCheckpoint();
+            if (isRewriting) {
+                writeCheckpoint();
+                maintenance.sweep();
+                isRewriting = false;
+                rewritten = null;
             }
         }
     }
@@ -563,6 +575,7 @@ public final class Checkpointer implements MaintenanceScheduler {
             backoffNanos = Math.min(MAX_BACKOFF_NANOS, Math.max(MIN_BACKOFF_NANOS, 2 * backoffNanos));
             retryNanos = env.clock().nanoTime() + backoffNanos;
             retryScheduled = true;
+            isRewriting = false;
             lastError = error;
             failed.increment();
             throttle.fail(error);
