@@ -26,7 +26,7 @@ import org.tarndb.storage.error.ErrorCode;
 final class MigrationRun {
     private static final int MAX_NOTICES = 1_000;
     private static final int MAX_NOTICE_CHARS = 1_000;
-    private static final Pattern MAY_SET_MODE = Pattern.compile("(?i)online_ddl|^(reset|discard)\\b");
+    private static final Pattern MAY_SET_MODE = Pattern.compile("(?i)online_ddl|^(reset|discard|call|do|select)\\b");
 
     private enum Status {
         WAITING,
@@ -91,8 +91,8 @@ final class MigrationRun {
     }
 
     /**
-     * Runs the statements until the first error. If the session starts with {@code online_ddl = require}, it keeps it.
-     * The caller must then close the connection, and call {@link #end}.
+     * Runs the statements until the first error. If the session starts with {@code online_ddl = require}, a change to it
+     * ends with its statement. The caller must then close the connection, and call {@link #end}.
      */
     void execute(Statement statement) {
         boolean required = false;
@@ -116,7 +116,7 @@ final class MigrationRun {
                     statement.execute("SET online_ddl = require");
                     addNotices(
                             steps.get(i),
-                            new SQLWarning("Blocking statements are not allowed, so online_ddl stays require."));
+                            new SQLWarning("This statement has changed online_ddl. The console has set it back to require."));
                 }
             } catch (SQLException e) {
                 synchronized (this) {

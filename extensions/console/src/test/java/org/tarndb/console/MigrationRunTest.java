@@ -139,10 +139,15 @@ class MigrationRunTest extends ConsoleFixture {
             require | SET LOCAL online_ddl = prefer                 | 0A000
             require | RESET ALL                                     | 0A000
             require | SELECT set_config('online_ddl', 'off', false) | 0A000
+            require | SELECT allow_blocking()                       | 0A000
+            require | CALL prepare_migration()                      | 0A000
+            require | DO 'BEGIN CALL prepare_migration(); END'      | 0A000
             prefer  | SET online_ddl = off                          | ""
             """)
     void scriptCannotAllowBlockingStatements(String mode, String setting, String state) throws Exception {
         sql("INSERT INTO t SELECT generate_series(2, 5000)"); // A small table never counts as blocked.
+        sql("CREATE FUNCTION allow_blocking() RETURNS text RETURN set_config('online_ddl', 'off', false)");
+        sql("CREATE PROCEDURE prepare_migration() LANGUAGE sql AS 'SET online_ddl = off'");
         String session = open();
         run(session, "SET online_ddl = " + mode + "; SET online_dml = on");
         call(
