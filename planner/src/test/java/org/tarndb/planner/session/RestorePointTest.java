@@ -275,6 +275,39 @@ class RestorePointTest {
         check(kept, "SELECT id" + VIEW + " WHERE restore_point_until IS NOT NULL");
     }
 
+    @ParameterizedTest
+    @CsvSource({"lsm, 3", "memory, 4"})
+    void batchesShareTheirDumps(String engineName, int copies) {
+        open(DIRECTORY);
+        run("CREATE TABLE t (id int PRIMARY KEY, v int, s text) WITH (engine = '" + engineName + "')");
+        run("INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 3000) i");
+        long written = files.bytesWritten();
+        run("CHECKPOINT");
+        long tableBytes = files.bytesWritten() - written;
+        run("UPDATE t SET v = -v WHERE id > 20", "SET online_ddl = prefer", "SET online_dml = on");
+        String digest = "SELECT count(*), md5(string_agg(concat_ws(' ', id, v, s), ',' ORDER BY id))";
+        List<String> digests = new ArrayList<>();
+        for (int i = 0; i <= 10; i++) {
+            if (i > 0) {
+                run("BEGIN", "UPDATE t SET v = 0 WHERE id IN (" + i + ", " + (100 + i) + ")");
+                run("DELETE FROM t WHERE id IN (" + (10 + i) + ", " + (200 + i) + ", " + (3999 + i) + ")");
+                run("INSERT INTO t VALUES (" + (4000 + i) + ")", "COMMIT");
+            }
+            perform(() -> digests.add(client.text(digest + " FROM t")));
+        }
+        written = files.bytesWritten();
+        run("CHECKPOINT");
+        assertTrue(files.bytesWritten() - written < copies * tableBytes);
+        run("SET online_dml = off", "UPDATE t SET s = NULL", "VACUUM FULL");
+        for (int restart = 0; restart < 2; restart++) {
+            for (int id = 1; id <= 10; id++) {
+                check(digests.get(id - 1), digest + asOf("t", "before", id));
+                check(digests.get(id), digest + asOf("t", "after", id));
+            }
+            cutPower(restart);
+        }
+    }
+
     @Test
     void stagedBatchIsBatch() {
         options = TestStorage.LSM.optionsWithShadowTables();

@@ -1,7 +1,11 @@
 package org.tarndb.storage.lsm;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
@@ -36,7 +40,7 @@ public record StorageUsage(
         long runs = 0;
         int maxLayers = 0;
         long debtBytes = 0;
-        long retainedBytes = 0;
+        List<NamedStore> retained = new ArrayList<>();
         boolean dumpDue = false;
         for (NamedStore named : active) {
             if (stores.engineOf(named.table()) == TableEngine.MEMORY) {
@@ -45,7 +49,7 @@ public record StorageUsage(
                 continue;
             }
             if (named.isRetained()) { // These memtables do not grow, so they need not delay writers.
-                retainedBytes += named.store().heapBytes();
+                retained.add(named);
                 continue;
             }
             memtableBytes += named.store().heapBytes();
@@ -69,6 +73,20 @@ public record StorageUsage(
                 runs,
                 maxLayers,
                 debtBytes,
-                dumpDue || memtableBytes + retainedBytes > stores.memtableBytes());
+                dumpDue || memtableBytes + heapBytesOf(retained) > stores.memtableBytes());
+    }
+
+    /** Returns the heap size of some stores. What the consecutive versions in restore points share counts once. */
+    static long heapBytesOf(List<NamedStore> oldestFirst) {
+        Map<NamedStore.Origin, SortedStore> last = new HashMap<>();
+        long bytes = 0;
+        for (NamedStore named : oldestFirst) {
+            bytes += named.store().heapBytes();
+            SortedStore older = named.isRetained() ? last.put(named.origin(), named.store()) : null;
+            if (older != null) {
+                bytes -= Math.max(0, older.heapBytes() - older.memtableBytesNotIn(named.store()));
+            }
+        }
+        return bytes;
     }
 }

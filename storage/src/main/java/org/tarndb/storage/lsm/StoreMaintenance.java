@@ -225,13 +225,23 @@ public final class StoreMaintenance implements AutoCloseable {
         }
         long bytesBefore = memtableBytes(confirmed);
         dumpFrozen(confirmed, pacer); // Finish a failed dump first, so that frozen memtables cannot pile up.
+        Map<NamedStore.Origin, Dumped> dumped = new HashMap<>();
         for (NamedStore named : confirmed) {
-            if ((named.store().heapBytes() > inlineBytes || isWasteful(named)) && isLsm(named)) {
+            if ((named.store().heapBytes() > inlineBytes || isWasteful(named)) && isLsm(named) && !named.isRetained()) {
+                if (named.index() == null && !named.isShadow()) {
+                    dumped.put(named.origin(), new Dumped(StoreTransitions.fork(named.store()), named.store()));
+                }
                 StoreTransitions.freeze(named.store());
             }
         }
         advanceOpenVersions();
         dumpFrozen(confirmed, pacer);
+        for (int i = confirmed.size() - 1; i >= 0; i--) { // Newest first
+            NamedStore named = confirmed.get(i);
+            if (named.isRetained() && named.store().heapBytes() > inlineBytes) {
+                dumped.put(named.origin(), dumpRetained(named, dumped.get(named.origin()), inlineBytes, pacer));
+            }
+        }
         confirmed.stream()
                 .filter(named -> named.store().hasRuns() && !isLsm(named) && !named.isShadow())
                 .forEach(named -> {
@@ -242,19 +252,43 @@ public final class StoreMaintenance implements AutoCloseable {
         stores.directory().onDump(bytesBefore - memtableBytes(confirmed));
     }
 
+    /** Two forms of the same content: from before a dump, and with the runs of that dump. */
+    private record Dumped(SortedStore original, SortedStore current) {}
+
+    /** Dumps a store of a restore point, if possible only as its difference from the next newer version of the table. */
+    private Dumped dumpRetained(NamedStore named, @Nullable Dumped newer, long inlineBytes, Runnable pacer) {
+        SortedStore store = named.store();
+        SortedStore original = StoreTransitions.fork(store);
+        boolean shares = newer != null && StoreTransitions.shareDump(store, newer.original, newer.current);
+        // The next older store extends this difference, so that the layers do not pile up.
+        Dumped result = new Dumped(original, shares ? StoreTransitions.fork(store) : store);
+        if (store.heapBytes() > inlineBytes) {
+            StoreTransitions.freeze(store);
+            dumpFrozen(List.of(named), pacer);
+        }
+        return result;
+    }
+
     private long memtableBytes(List<NamedStore> confirmed) {
-        return confirmed.stream()
-                .filter(this::isLsm)
-                .mapToLong(named -> named.store().heapBytes())
-                .sum();
+        return StorageUsage.heapBytesOf(confirmed.stream().filter(this::isLsm).toList());
     }
 
     private void dumpFrozen(List<NamedStore> confirmed, Runnable pacer) {
         for (NamedStore named : confirmed) {
             if (named.store().hasRuns() && named.store().heapBytes() > 0) {
-                dumps.add(stores.diskSpaceOf(named).dumpFrozen(named.store(), pacer));
+                dumps.add(stores.diskSpaceOf(named).dumpFrozen(named.store(), this::retainedStores, pacer));
             }
         }
+    }
+
+    /** Returns the stores of all restore points. Those that were created during a dump have its frozen memtables. */
+    private List<SortedStore> retainedStores() {
+        return openVersions.get().stream()
+                .flatMap(version ->
+                        version.catalog().shadows().stream().flatMap(table -> NamedStore.of(version, table).stream()))
+                .filter(NamedStore::isRetained)
+                .map(NamedStore::store)
+                .toList();
     }
 
     /** Dumps the memtables that only old read snapshots retain, once they exceed the dump threshold together. */

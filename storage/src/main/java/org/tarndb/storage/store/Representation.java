@@ -87,9 +87,11 @@ record Representation(Memtable memtable, LayerStack stack) {
      */
     Representation advanced(KeyRange range) {
         LayerStack.Successor successor = stack.successor();
-        if (successor == null) {
-            return this;
-        }
+        return successor == null ? this : movedTo(successor, range);
+    }
+
+    /** Returns the same content on the target of a successor, which must be valid for the layers of this stack. */
+    Representation movedTo(LayerStack.Successor successor, KeyRange range) {
         StoreEditor editor = new StoreEditor(successor.target(), 0);
         for (DiffCursor<byte[]> diff = Tree.diff(successor.memtable().tree(), memtable.tree(), range); diff.next(); ) {
             editor.write(diff.key(), resolve(diff.key(), diff.after()));

@@ -1,5 +1,6 @@
 package org.tarndb.storage.store;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,6 +39,11 @@ public final class SortedStore {
 
     /** The size of the memtable that this store gave up in a dump, which its predecessors may still retain. */
     private long releasedBytes;
+
+    /** The last result of {@link #memtableBytesNotIn}, which is often repeated for the stores of restore points. */
+    private @Nullable Unshared unshared;
+
+    private record Unshared(WeakReference<Memtable> own, WeakReference<Memtable> other, long bytes) {}
 
     /** The function that the values of a {@linkplain #mapped view} pass through. */
     private final @Nullable UnaryOperator<byte[]> mapper;
@@ -346,10 +352,17 @@ public final class SortedStore {
 
     /** Estimates the heap bytes of the memtable that this store does not share with another, such as its original. */
     public long memtableBytesNotIn(SortedStore other) {
-        return representation
-                .memtable()
-                .tree()
-                .bytesNotIn(other.representation.memtable().tree());
+        Memtable own = representation.memtable();
+        Memtable theirs = other.representation.memtable();
+        Unshared known = unshared;
+        if (known == null || !known.own.refersTo(own) || !known.other.refersTo(theirs)) {
+            known = new Unshared(
+                    new WeakReference<>(own),
+                    new WeakReference<>(theirs),
+                    own.tree().bytesNotIn(theirs.tree()));
+            unshared = known;
+        }
+        return known.bytes;
     }
 
     /** Replaces the representation with an equivalent one, and directs the other versions of this store to it. */

@@ -181,6 +181,11 @@ public final class StoreSpace {
 
     /** Replaces the store's frozen memtables with runs, and returns their number. */
     public int dumpFrozen(SortedStore store, Runnable cancellationCheck) {
+        return dumpFrozen(store, List::of, cancellationCheck);
+    }
+
+    /** Behaves like {@link #dumpFrozen(SortedStore, Runnable)}, and also replaces those memtables in some forks. */
+    public int dumpFrozen(SortedStore store, Supplier<List<SortedStore>> forks, Runnable cancellationCheck) {
         LayerStack stack = store.representation.stack();
         int dumped = 0;
         for (Layer layer : stack.layers()) {
@@ -188,7 +193,9 @@ public final class StoreSpace {
                 long storeBytes = StoreStatus.of(store).diskBytes() + frozen.heapBytes();
                 try (RunWriter writer = writer(() -> storeBytes)) {
                     write(frozen.cursor(KeyRange.all(), false), writer, cancellationCheck);
-                    stack.replace(List.of(frozen), RunLayer.of(writer.finish(), deletion), false);
+                    List<RunLayer> runs = RunLayer.of(writer.finish(), deletion);
+                    stack.replace(List.of(frozen), runs, false);
+                    forks.get().forEach(fork -> fork.representation.stack().replace(List.of(frozen), runs, false));
                     dumped++;
                 }
             }

@@ -44,6 +44,26 @@ public final class StoreTransitions {
         return new SortedStore(new Representation(current.memtable(), stack), store.size());
     }
 
+    /**
+     * Lets a {@linkplain #fork fork} share the dump of a similar store, so that its memtable keeps only their difference.
+     * Returns false, and changes nothing, unless that saves most of the memtable.
+     *
+     * @param original a fork of the other store from before its dump
+     * @param dumped a store with the content of {@code original}, and no frozen memtable
+     */
+    public static boolean shareDump(SortedStore store, SortedStore original, SortedStore dumped) {
+        Representation current = store.representation;
+        Representation from = original.representation;
+        if (!current.stack().layers().equals(from.stack().layers())
+                || dumped.heapBytes() + store.memtableBytesNotIn(original) + original.memtableBytesNotIn(store)
+                        >= store.heapBytes() / 2) {
+            return false;
+        }
+        store.representation =
+                current.movedTo(new LayerStack.Successor(from.memtable(), fork(dumped).representation), KeyRange.all());
+        return true;
+    }
+
     /** Returns the runs that reading or editing any of the stores may need. */
     public static Set<Run> reachableRuns(Collection<SortedStore> stores) {
         Set<Run> runs = new HashSet<>();

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
@@ -35,6 +36,13 @@ public record NamedStore(
 
     public Id id() {
         return new Id(index == null ? table.id() : index.index().id(), isWrittenKeys, columnId);
+    }
+
+    /** A key that a store usually shares with its versions in restore points. */
+    public record Origin(ObjectName table, @Nullable Integer columnId) {}
+
+    public Origin origin() {
+        return new Origin(table.name(), columnId);
     }
 
     /** Returns whether the store belongs to a restore point. A compaction would end the sharing of its runs. */

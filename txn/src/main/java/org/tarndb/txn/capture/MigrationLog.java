@@ -18,6 +18,7 @@ import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.RecordCodec;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -82,18 +83,23 @@ public final class MigrationLog {
 
     /** Returns the IDs of the ended migrations without a restore point that leave no room for another entry. */
     public static List<Long> excess(DatabaseVersion version) {
+        SortedStore store = rowsOf(version);
+        long bytes = store.heapBytes()
+                + store.runs().stream().mapToLong(Run::contentBytes).sum();
+        if (bytes > MAX_BYTES) { // That is only an upper bound.
+            bytes = 0;
+            for (Cursor<byte[]> rows = store.cursor(KeyRange.all()); rows.next(); ) {
+                bytes += rows.value().length;
+            }
+        }
         List<Long> ids = new ArrayList<>();
-        long count = 0;
-        long bytes = 0;
-        for (Cursor<byte[]> rows = rowsOf(version).cursor(KeyRange.all(), true); rows.next(); ) {
-            bytes += rows.value().length;
-            if (++count >= MAX_ENTRIES || bytes > MAX_BYTES) {
-                MigrationEntry entry = decode(rows.value());
-                if (!entry.isRunning()
-                        && version.catalog().restorePoints().stream()
-                                .noneMatch(point -> point.migrationId() == entry.id())) {
-                    ids.add(entry.id());
-                }
+        Cursor<byte[]> rows = store.cursor(KeyRange.all());
+        for (long count = store.size(); (count >= MAX_ENTRIES || bytes > MAX_BYTES) && rows.next(); count--) {
+            long id = ByteBuffer.wrap(rows.key()).getLong();
+            bytes -= rows.value().length;
+            if (version.catalog().restorePoints().stream().noneMatch(point -> point.migrationId() == id)
+                    && !decode(rows.value()).isRunning()) {
+                ids.add(id);
             }
         }
         return ids;
