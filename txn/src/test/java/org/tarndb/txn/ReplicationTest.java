@@ -603,6 +603,15 @@ class ReplicationTest {
     }
 
     @Test
+    void followerCompletesPurgeAfterRestart() {
+        purgeWithFailingDisk(2);
+        Node restarted = cluster.crash(1, 1);
+        cluster.settle();
+        assertFalse(hasPurgedValue(restarted));
+        assertNull(restarted.db.database.confirmedVersion().catalog().properties().get("purge"));
+    }
+
+    @Test
     void installsOnlyIntactTransfer() {
         createBlobs();
         Commit commit = insertBlobs(first, 15, MEGABYTE / 10);

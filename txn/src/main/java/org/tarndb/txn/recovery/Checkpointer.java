@@ -40,6 +40,9 @@ import org.tarndb.txn.commit.ConfirmedState;
  * compaction proceeds in short steps, between which the thread serves more urgent work. Thread-safe.
  */
 public final class Checkpointer implements MaintenanceScheduler {
+    /** Catalog property, which is not replicated: the CSN of the last purge whose rewrite this node has not ended. */
+    public static final String PURGE = "purge";
+
     private static final long MAX_POSTPONED_BYTES = 2 << 20;
 
     private static final System.Logger LOGGER = System.getLogger(Checkpointer.class.getName());
@@ -108,6 +111,10 @@ public final class Checkpointer implements MaintenanceScheduler {
     private @Nullable Predicate<TableDef> rewritten;
 
     private boolean isRewriting;
+
+    /** The value of {@link #PURGE} at the last request for a rewrite. */
+    private @Nullable String purge;
+
     private boolean snapshotsMayBeStale;
     private long timerNanos = Waits.NO_DEADLINE;
     private long timerCsn;
@@ -276,11 +283,13 @@ public final class Checkpointer implements MaintenanceScheduler {
      * failure, they start again.
      */
     public synchronized void requestRewrite(Predicate<TableDef> tables) {
+        String csn = pipeline.tip().catalog().properties().get(PURGE);
         if (!closed) {
             request(
                     () -> {
                         rewritten = rewritten == null ? tables : rewritten.or(tables);
                         isRewriting = false;
+                        purge = csn;
                     },
                     false);
         }
@@ -487,6 +496,9 @@ public final class Checkpointer implements MaintenanceScheduler {
         if (!maintenance.isCompactingFully()) {
             completeCompactionRequests(null);
             if (isRewriting) {
+                pipeline.prepareLocal(tip -> Objects.equals(purge, tip.catalog().properties().get(PURGE))
+                        ? tip.withCatalog(tip.catalog().withProperty(PURGE, null))
+                        : tip);
                 writeCheckpoint();
                 maintenance.sweep();
                 isRewriting = false;

@@ -94,6 +94,13 @@ public final class Replica {
 
         this.applied = pipeline.position();
         pipeline.stepDown(followerError(null));
+        resumePurge();
+    }
+
+    private void resumePurge() {
+        if (pipeline.confirmed().catalog().properties().containsKey(Checkpointer.PURGE)) {
+            checkpointer.requestRewrite(table -> true);
+        }
     }
 
     /** Returns the position that a checkpoint would record now, or null if the node belongs to no cluster yet. */
@@ -304,15 +311,16 @@ public final class Replica {
                 List<Replay.Commit> commits = pipeline.tip() == base ? optimistic : replay(pipeline.tip(), items);
                 commits.forEach(commit -> pipeline.applyCommitted(commit.version(), commit.id()));
                 pipeline.setPosition(position);
+                commits.forEach(commit -> commit.changes().catalogChanges().forEach(this::followPurge));
             });
-            first.forEach(commit -> commit.changes().catalogChanges().forEach(this::followPurge));
         }
     }
 
-    /** Erases this node's copies of the values that the leader has purged. */
+    /** Erases this node's copies of the values that the leader has purged. Requires the latch. */
     private void followPurge(CatalogChange change) {
         if (change instanceof CatalogChange.ForgetMigrations forget && forget.purgedTableIds() != null) {
-            pipeline.underLatch(() -> context.history.restartAt(pipeline.confirmed()));
+            changeLocally(catalog -> catalog.withProperty(Checkpointer.PURGE, Long.toString(csn())));
+            context.history.restartAt(pipeline.confirmed());
             checkpointer.requestRewrite(forget::purges);
         }
     }
@@ -495,6 +503,7 @@ public final class Replica {
                 });
                 applied = position;
                 applyDamage = null;
+                resumePurge();
             }
         }
     }
