@@ -2,6 +2,7 @@ package org.tarndb.storage.store;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,9 +32,17 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
         Representation from = older.precedes(newer) ? older.advanced(range) : older;
         Representation to = newer.precedes(older) ? newer.advanced(range) : newer;
         // A fork has its own stack, but initially the same layers.
-        return from.stack() == to.stack() || from.stack().layers() == to.stack().layers()
-                ? new OfMemtables(from, to, range, cancellationCheck)
+        if (from.stack() == to.stack() || from.stack().layers() == to.stack().layers()) {
+            return new OfMemtables(from, to, range, cancellationCheck);
+        }
+        return Collections.disjoint(new HashSet<>(SortedStore.runsOf(from.layers())), SortedStore.runsOf(to.layers()))
+                ? new OfAllKeys(from, to, range, cancellationCheck)
                 : new OfLayers(from, to, range, cancellationCheck);
+    }
+
+    private static Cursor<byte[]> merge(List<Layer> layers, KeyRange range) {
+        return new MergeCursor(
+                layers.stream().map(layer -> layer.cursor(range, false)).toList(), false, null);
     }
 
     /** Moves to the next key that may differ and sets both values, or returns false at the end. */
@@ -89,12 +98,46 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
         }
     }
 
+    /** Merges two stores that share no run, and so reads each only once. */
+    private static final class OfAllKeys extends StoreDiff {
+        private final Cursor<byte[]> from;
+        private final Cursor<byte[]> to;
+        private boolean hasFrom = true;
+        private boolean hasTo = true;
+
+        /** Negative if only the older store has the current key, and positive if only the newer one has it. */
+        private int order;
+
+        OfAllKeys(Representation older, Representation newer, KeyRange range, Runnable cancellationCheck) {
+            super(cancellationCheck);
+            this.from = merge(older.layers(), range);
+            this.to = merge(newer.layers(), range);
+        }
+
+        @Override
+        boolean nextCandidate() {
+            hasFrom = hasFrom && (order > 0 || from.next());
+            hasTo = hasTo && (order < 0 || to.next());
+            if (!hasFrom && !hasTo) {
+                return false;
+            }
+            order = !hasTo ? -1 : !hasFrom ? 1 : from.compareKey(to);
+            before = order > 0 || from.value() == Run.TOMBSTONE ? null : from.value();
+            after = order < 0 || to.value() == Run.TOMBSTONE ? null : to.value();
+            return true;
+        }
+
+        @Override
+        public byte[] key() {
+            return order < 0 ? from.key() : to.key();
+        }
+    }
+
     /** Examines the keys of all memtables and of the runs that only one side has. */
     private static final class OfLayers extends StoreDiff {
         private final Cursor<byte[]> candidates;
         private final AscendingLookup from;
-        /** Null if the candidates are the entries of the newer store, which then need not be read twice. */
-        private final @Nullable AscendingLookup to;
+        private final AscendingLookup to;
 
         OfLayers(Representation older, Representation newer, KeyRange range, Runnable cancellationCheck) {
             super(cancellationCheck);
@@ -104,12 +147,7 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
             unshared.addAll(without(newerLayers, olderLayers));
             this.candidates = merge(unshared, range);
             this.from = new AscendingLookup(merge(olderLayers, range));
-            this.to = olderLayers.isEmpty() ? null : new AscendingLookup(merge(newerLayers, range));
-        }
-
-        private static Cursor<byte[]> merge(List<Layer> layers, KeyRange range) {
-            return new MergeCursor(
-                    layers.stream().map(layer -> layer.cursor(range, false)).toList(), false, null);
+            this.to = new AscendingLookup(merge(newerLayers, range));
         }
 
         private static List<Layer> without(List<Layer> layers, List<Layer> others) {
@@ -133,7 +171,7 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
                 return false;
             }
             before = from.find(candidates);
-            after = to != null ? to.find(candidates) : candidates.value() == Run.TOMBSTONE ? null : candidates.value();
+            after = to.find(candidates);
             return true;
         }
 
