@@ -2,6 +2,7 @@ package org.tarndb.txn.view;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.run.RowBatch;
 
 /** An ordered cursor over the rows of a {@link TableView}. Not thread-safe. */
@@ -45,4 +46,7 @@ public interface RowCursor {
 
     /** Allows the cursor to omit rows that lie outside some ranges. */
     default void skipOutside(ColumnRanges ranges) {}
+
+    /** Allows the cursor to return rows that have only some of their values. */
+    default void project(RowReassembler.Projection projection) {}
 }

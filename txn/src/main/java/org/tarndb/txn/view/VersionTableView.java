@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.ColumnRanges;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.BlockCursor;
 import org.tarndb.storage.run.RowBatch;
@@ -324,6 +325,13 @@ final class VersionTableView implements TableView {
         public void skipOutside(ColumnRanges ranges) {
             if (rows instanceof BlockCursor blocks) {
                 blocks.skipOutside(ranges);
+            }
+        }
+
+        @Override
+        public void project(RowReassembler.Projection projection) {
+            if (rows instanceof BlockCursor blocks) {
+                blocks.project(projection);
             }
         }
     }

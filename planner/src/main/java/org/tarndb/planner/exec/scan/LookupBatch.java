@@ -6,6 +6,7 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -75,6 +76,9 @@ public final class LookupBatch {
         if (scans && open == null) {
             open = view.scan(new KeyRange(key, true, null, true), false);
             cursor = open;
+            if (lookup.columns().stream().allMatch(column -> column >= TableColumns.KEY)) {
+                open.project(new RowReassembler.Projection(lookup.table().layout(), lookup.columns()::contains));
+            }
         }
         for (int steps = 0; scans && open != null && steps < MAX_SCANNED && open.next(); steps++) {
             int order = Arrays.compareUnsigned(open.key(), key);
