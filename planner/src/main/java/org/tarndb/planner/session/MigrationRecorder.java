@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
@@ -41,6 +42,9 @@ final class MigrationRecorder {
 
     /** The error of the last statement. */
     private @Nullable TarnException error;
+
+    /** The last result of {@link #withoutLiterals} at a start, by its argument. A loop of batches repeats both. */
+    private Map.@Nullable Entry<MigrationEntry.Origin, MigrationEntry.Origin> lastStart;
 
     private boolean isInStatement;
     private boolean setsPassword;
@@ -140,7 +144,11 @@ final class MigrationRecorder {
             }
             MigrationEntry.Origin described = originOf(settings, statements);
             // A literal may yet become a password, so only the end of the migration stores any.
-            MigrationEntry.Origin first = withoutLiterals(described, setsPassword || described.hasSecrets());
+            boolean hasSecrets = setsPassword || described.hasSecrets();
+            MigrationEntry.Origin first = !hasSecrets && lastStart != null && lastStart.getKey().equals(described)
+                    ? lastStart.getValue()
+                    : withoutLiterals(described, hasSecrets);
+            lastStart = hasSecrets ? null : Map.entry(described, first);
             running = database.migrations().start(first, durability, cancellation);
             origin = setsPassword ? first : described;
             running.setOrigin(origin);

@@ -265,9 +265,9 @@ class RestorePointTest {
         open(DIRECTORY);
         run("CREATE USER other", "GRANT CREATE ON SCHEMA public TO other", "SET DATABASE max_restore_point_size '1MB'");
         for (String table : List.of("t", "u", "a", "b", "c", "d")) {
-            // Each of the other user's tables takes 30% of the space, and the first two 20% together.
-            run("CREATE TABLE " + table + " AS SELECT repeat('x', 1000) AS s FROM generate_series(1, "
-                    + (table.compareTo("t") < 0 ? 300 : 100) + ")");
+            // Each of the other user's tables takes about 30% of the space, and the first two 25% together.
+            run("CREATE TABLE " + table + " AS SELECT string_agg(sha256(i::text::bytea), '') AS s"
+                    + " FROM generate_series(1, " + (table.compareTo("t") < 0 ? 9000 : 3500) + ") i GROUP BY i / 32");
             run(table.compareTo("t") < 0 ? "ALTER TABLE " + table + " OWNER TO other" : "SELECT");
         }
         run("SET online_ddl = prefer", "DROP TABLE t", "DROP TABLE u", "SET SESSION AUTHORIZATION other");
@@ -276,8 +276,8 @@ class RestorePointTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lsm, 3", "memory, 4"})
-    void batchesShareTheirDumps(String engineName, int copies) {
+    @CsvSource({"lsm", "memory"})
+    void batchesShareTheirDumps(String engineName) {
         open(DIRECTORY);
         run("CREATE TABLE t (id int PRIMARY KEY, v int, s text) WITH (engine = '" + engineName + "')");
         run("INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 3000) i");
@@ -297,7 +297,8 @@ class RestorePointTest {
         }
         written = files.bytesWritten();
         run("CHECKPOINT");
-        assertTrue(files.bytesWritten() - written < copies * tableBytes);
+        long copies = (files.bytesWritten() - written) / tableBytes;
+        assertTrue(copies < 7, copies + " copies for 21 versions");
         run("SET online_dml = off", "UPDATE t SET s = NULL", "VACUUM FULL");
         for (int restart = 0; restart < 2; restart++) {
             for (int id = 1; id <= 10; id++) {

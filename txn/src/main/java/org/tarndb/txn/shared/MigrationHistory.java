@@ -64,6 +64,9 @@ public final class MigrationHistory {
         }
         track(migration);
         try {
+            if (durability == Durability.INTERVAL) {
+                context.pipeline.flush(); // Without a sync, two context switches would take longer than the write.
+            }
             commit.awaitDecided(
                     context.env.waits(), context.env.clock().deadlineAfter(context.lockTimeoutNanos), cancellation);
         } catch (TarnException e) {

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.TarnException;
@@ -51,11 +52,17 @@ final class RetentionLimit {
 
     private volatile boolean isSpacePostponed;
 
+    /** The time before which a batch does not repeat that measurement, and whether it applied to the last one. */
+    private volatile long batchPauseEndNanos;
+
+    private volatile boolean isInLoop;
+
     RetentionLimit(CommitPipeline pipeline, StoreManager stores, Clock clock) {
         this.pipeline = pipeline;
         this.stores = stores;
         this.clock = clock;
         this.pauseEndNanos = clock.nanoTime();
+        this.batchPauseEndNanos = pauseEndNanos;
     }
 
     /** Invalidates the slots and releases the restore points that retain too much, if a measurement is due. */
@@ -68,9 +75,9 @@ final class RetentionLimit {
         }
     }
 
-    /** Returns whether restore points have been released since the previous call. */
+    /** Returns whether restore points have been released since the previous call. Batches report it once a second. */
     boolean takeReleased() {
-        return released.get() && released.getAndSet(false);
+        return !isInLoop && released.get() && released.getAndSet(false);
     }
 
     /** Returns the time at which {@link #enforce} must run even without a commit, or {@link Waits#NO_DEADLINE}. */
@@ -89,9 +96,14 @@ final class RetentionLimit {
 
     private void measure() {
         long startNanos = clock.nanoTime();
-        boolean measuresSpace = startNanos - pauseEndNanos >= 0;
         try (Pin pin = stores.pin()) {
             DatabaseVersion tip = pipeline.tip();
+            List<RestorePoint> points = tip.catalog().restorePoints();
+            RestorePoint newest = points.isEmpty() ? null : points.get(points.size() - 1);
+            isInLoop = newest != null
+                    && newest.loss() == RestorePoint.Loss.FEW_ROWS
+                    && startNanos - batchPauseEndNanos < 0;
+            boolean measuresSpace = !isInLoop && startNanos - pauseEndNanos >= 0;
             ChangeLog log = ChangeLog.of(tip);
             retainsTables =
                     log.retainsTables() || !tip.catalog().restorePoints().isEmpty();
@@ -104,7 +116,7 @@ final class RetentionLimit {
                     pipeline.prepare(Changes.ofCatalog(change), Durability.DEFAULT, null);
                 }
             }
-            List<Long> excess = tip.catalog().restorePoints().isEmpty()
+            List<Long> excess = points.isEmpty()
                     ? List.of()
                     : RestorePoints.excess(tip, DateTimes.toMicros(clock.now()), stores, measuresSpace);
             if (!excess.isEmpty()) {
@@ -118,6 +130,7 @@ final class RetentionLimit {
             if (measuresSpace) { // Comparing tables on the heap takes longer the more they differ.
                 long nanos = clock.nanoTime() - startNanos;
                 pauseEndNanos = clock.deadlineAfter(nanos < MIN_PAUSING_NANOS ? 0 : CHANGED_PAUSE_FACTOR * nanos);
+                batchPauseEndNanos = clock.deadlineAfter(INTERVAL_NANOS);
                 dueNanos = clock.deadlineAfter(Math.max(INTERVAL_NANOS, PAUSE_FACTOR * nanos));
             }
         } catch (TarnException e) {
