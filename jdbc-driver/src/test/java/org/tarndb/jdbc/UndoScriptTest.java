@@ -345,7 +345,9 @@ class UndoScriptTest {
 
     @Test
     void undoesSeveralMigrationsOfTableWithSecrets() throws SQLException {
-        run(writer, "CREATE TABLE password_reset (id int PRIMARY KEY, v int); INSERT INTO password_reset VALUES (1, 1)");
+        run(
+                writer,
+                "CREATE TABLE password_reset (id int PRIMARY KEY, v int); INSERT INTO password_reset VALUES (1, 1)");
         migrate("UPDATE password_reset SET v = 2");
         migrate("UPDATE password_reset SET v = 3");
         run(session, query("SELECT tarn_undo(2)").get(0));

@@ -608,7 +608,8 @@ class ReplicationTest {
         Node restarted = cluster.crash(1, 1);
         cluster.settle();
         assertFalse(hasPurgedValue(restarted));
-        assertNull(restarted.db.database.confirmedVersion().catalog().properties().get("purge"));
+        assertNull(
+                restarted.db.database.confirmedVersion().catalog().properties().get("purge"));
     }
 
     @Test

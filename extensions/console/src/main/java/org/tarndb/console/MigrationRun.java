@@ -116,7 +116,8 @@ final class MigrationRun {
                     statement.execute("SET online_ddl = require");
                     addNotices(
                             steps.get(i),
-                            new SQLWarning("This statement has changed online_ddl. The console has set it back to require."));
+                            new SQLWarning(
+                                    "This statement has changed online_ddl. The console has set it back to require."));
                 }
             } catch (SQLException e) {
                 synchronized (this) {

@@ -145,9 +145,10 @@ final class MigrationRecorder {
             MigrationEntry.Origin described = originOf(settings, statements);
             // A literal may yet become a password, so only the end of the migration stores any.
             boolean hasSecrets = setsPassword || described.hasSecrets();
-            MigrationEntry.Origin first = !hasSecrets && lastStart != null && lastStart.getKey().equals(described)
-                    ? lastStart.getValue()
-                    : withoutLiterals(described, hasSecrets);
+            MigrationEntry.Origin first =
+                    !hasSecrets && lastStart != null && lastStart.getKey().equals(described)
+                            ? lastStart.getValue()
+                            : withoutLiterals(described, hasSecrets);
             lastStart = hasSecrets ? null : Map.entry(described, first);
             running = database.migrations().start(first, durability, cancellation);
             origin = setsPassword ? first : described;

@@ -291,7 +291,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         if (!inEffect.isEmpty()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    refusal("the later migration " + inEffect.getFirst().migrationId() + " has changed the same tables"));
+                    refusal("the later migration " + inEffect.getFirst().migrationId()
+                            + " has changed the same tables"));
         }
     }
 

@@ -496,9 +496,10 @@ public final class Checkpointer implements MaintenanceScheduler {
         if (!maintenance.isCompactingFully()) {
             completeCompactionRequests(null);
             if (isRewriting) {
-                pipeline.prepareLocal(tip -> Objects.equals(purge, tip.catalog().properties().get(PURGE))
-                        ? tip.withCatalog(tip.catalog().withProperty(PURGE, null))
-                        : tip);
+                pipeline.prepareLocal(
+                        tip -> Objects.equals(purge, tip.catalog().properties().get(PURGE))
+                                ? tip.withCatalog(tip.catalog().withProperty(PURGE, null))
+                                : tip);
                 writeCheckpoint();
                 maintenance.sweep();
                 isRewriting = false;
