@@ -278,6 +278,8 @@ class RestorePointTest {
     @ParameterizedTest
     @CsvSource({"lsm", "memory"})
     void batchesShareTheirDumps(String engineName) {
+        // The default size depends on the number of open databases, which includes those that other tests have crashed.
+        options = options.withStorage(options.storage().withMemtableBytes(64 << 20));
         open(DIRECTORY);
         run("CREATE TABLE t (id int PRIMARY KEY, v int, s text) WITH (engine = '" + engineName + "')");
         run("INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 3000) i");
