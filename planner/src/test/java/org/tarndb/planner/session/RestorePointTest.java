@@ -258,6 +258,61 @@ class RestorePointTest {
                 "SELECT user_name, count(restore_point_until)" + VIEW + " GROUP BY 1 ORDER BY 1");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "DROP TABLE a; DROP TABLE b; DROP TABLE c; DROP TABLE d, '[[1], [2], [5], [6]]'",
+        "'DROP TABLE a, b, c', '[[1], [2]]'",
+    })
+    void otherUserCannotDisplaceEqualShareOfSpace(String drops, String kept) {
+        open(DIRECTORY);
+        run("CREATE USER other", "GRANT CREATE ON SCHEMA public TO other", "SET DATABASE max_restore_point_size '1MB'");
+        for (String table : List.of("t", "u", "a", "b", "c", "d")) {
+            // Each of the other user's tables takes about 30% of the space, and the first two 25% together.
+            run("CREATE TABLE " + table + " AS SELECT string_agg(sha256(i::text::bytea), '') AS s"
+                    + " FROM generate_series(1, " + (table.compareTo("t") < 0 ? 9000 : 3500) + ") i GROUP BY i / 32");
+            run(table.compareTo("t") < 0 ? "ALTER TABLE " + table + " OWNER TO other" : "SELECT");
+        }
+        run("SET online_ddl = prefer", "DROP TABLE t", "DROP TABLE u", "SET SESSION AUTHORIZATION other");
+        run(drops.split(";", 0));
+        check(kept, "SELECT id" + VIEW + " WHERE restore_point_until IS NOT NULL");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lsm", "memory"})
+    void batchesShareTheirDumps(String engineName) {
+        // The default size depends on the number of open databases, which includes those that other tests have crashed.
+        options = options.withStorage(options.storage().withMemtableBytes(64 << 20));
+        open(DIRECTORY);
+        run("CREATE TABLE t (id int PRIMARY KEY, v int, s text) WITH (engine = '" + engineName + "')");
+        run("INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 3000) i");
+        long written = files.bytesWritten();
+        run("CHECKPOINT");
+        long tableBytes = files.bytesWritten() - written;
+        run("UPDATE t SET v = -v WHERE id > 20", "SET online_ddl = prefer", "SET online_dml = on");
+        String digest = "SELECT count(*), md5(string_agg(concat_ws(' ', id, v, s), ',' ORDER BY id))";
+        List<String> digests = new ArrayList<>();
+        for (int i = 0; i <= 10; i++) {
+            if (i > 0) {
+                run("BEGIN", "UPDATE t SET v = 0 WHERE id IN (" + i + ", " + (100 + i) + ")");
+                run("DELETE FROM t WHERE id IN (" + (10 + i) + ", " + (200 + i) + ", " + (3999 + i) + ")");
+                run("INSERT INTO t VALUES (" + (4000 + i) + ")", "COMMIT");
+            }
+            perform(() -> digests.add(client.text(digest + " FROM t")));
+        }
+        written = files.bytesWritten();
+        run("CHECKPOINT");
+        long copies = (files.bytesWritten() - written) / tableBytes;
+        assertTrue(copies < 7, copies + " copies for 21 versions");
+        run("SET online_dml = off", "UPDATE t SET s = NULL", "VACUUM FULL");
+        for (int restart = 0; restart < 2; restart++) {
+            for (int id = 1; id <= 10; id++) {
+                check(digests.get(id - 1), digest + asOf("t", "before", id));
+                check(digests.get(id), digest + asOf("t", "after", id));
+            }
+            cutPower(restart);
+        }
+    }
+
     @Test
     void stagedBatchIsBatch() {
         options = TestStorage.LSM.optionsWithShadowTables();

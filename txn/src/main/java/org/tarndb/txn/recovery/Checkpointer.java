@@ -40,6 +40,9 @@ import org.tarndb.txn.commit.ConfirmedState;
  * compaction proceeds in short steps, between which the thread serves more urgent work. Thread-safe.
  */
 public final class Checkpointer implements MaintenanceScheduler {
+    /** Catalog property, which is not replicated: the CSN of the last purge whose rewrite this node has not ended. */
+    public static final String PURGE = "purge";
+
     private static final long MAX_POSTPONED_BYTES = 2 << 20;
 
     private static final System.Logger LOGGER = System.getLogger(Checkpointer.class.getName());
@@ -104,7 +107,14 @@ public final class Checkpointer implements MaintenanceScheduler {
     private final List<Request> awaitingCompaction = new ArrayList<>();
     private long backoffNanos;
     private boolean retryScheduled;
-    private boolean checkpointsAfterCompaction;
+    /** The tables whose {@linkplain #requestRewrite rewrite} has not ended, or null. */
+    private @Nullable Predicate<TableDef> rewritten;
+
+    private boolean isRewriting;
+
+    /** The value of {@link #PURGE} at the last request for a rewrite. */
+    private @Nullable String purge;
+
     private boolean snapshotsMayBeStale;
     private long timerNanos = Waits.NO_DEADLINE;
     private long timerCsn;
@@ -268,14 +278,18 @@ public final class Checkpointer implements MaintenanceScheduler {
         }
     }
 
-    /** Starts a dump, a full compaction of the selected tables and then a checkpoint, without waiting for them. */
+    /**
+     * Starts a dump, a full compaction of the selected tables and then a checkpoint, without waiting for them. After a
+     * failure, they start again.
+     */
     public synchronized void requestRewrite(Predicate<TableDef> tables) {
+        String csn = pipeline.tip().catalog().properties().get(PURGE);
         if (!closed) {
             request(
                     () -> {
-                        dumpAll();
-                        maintenance.requestFullCompaction(tables);
-                        checkpointsAfterCompaction = true;
+                        rewritten = rewritten == null ? tables : rewritten.or(tables);
+                        isRewriting = false;
+                        purge = csn;
                     },
                     false);
         }
@@ -448,6 +462,11 @@ public final class Checkpointer implements MaintenanceScheduler {
 
     private void doDueWork() {
         maintenance.advanceOpenVersions();
+        if (rewritten != null && !isRewriting && mayRetry()) {
+            dumpAll();
+            maintenance.requestFullCompaction(rewritten);
+            isRewriting = true;
+        }
         StorageUsage usage = measure();
         boolean dumpDue = usage.dumpDue() && mayRetry();
 
@@ -476,9 +495,15 @@ public final class Checkpointer implements MaintenanceScheduler {
         maintenance.sweep();
         if (!maintenance.isCompactingFully()) {
             completeCompactionRequests(null);
-            if (checkpointsAfterCompaction) {
-                checkpointsAfterCompaction = false;
-                requestCheckpoint();
+            if (isRewriting) {
+                pipeline.prepareLocal(
+                        tip -> Objects.equals(purge, tip.catalog().properties().get(PURGE))
+                                ? tip.withCatalog(tip.catalog().withProperty(PURGE, null))
+                                : tip);
+                writeCheckpoint();
+                maintenance.sweep();
+                isRewriting = false;
+                rewritten = null;
             }
         }
     }
@@ -563,6 +588,7 @@ public final class Checkpointer implements MaintenanceScheduler {
             backoffNanos = Math.min(MAX_BACKOFF_NANOS, Math.max(MIN_BACKOFF_NANOS, 2 * backoffNanos));
             retryNanos = env.clock().nanoTime() + backoffNanos;
             retryScheduled = true;
+            isRewriting = false;
             lastError = error;
             failed.increment();
             throttle.fail(error);
