@@ -9,6 +9,7 @@ CREATE TABLE streamed (id int PRIMARY KEY);
 /*tarn SELECT * FROM pg_create_logical_replication_slot('fixture', 'pgoutput') */;
 CREATE TABLE rekeyed (id int PRIMARY KEY, dropped text);
 INSERT INTO rekeyed VALUES (1, 'a'), (2, 'b');
+/*tarn ALTER PUBLICATION streamed ADD TABLE rekeyed */;
 
 /*tarn SET online_ddl = prefer */;
 SET application_name = 'checkpointed';
