@@ -590,6 +590,20 @@ class RestorePointTest {
         check("[[" + rows + "]]", "SELECT count(*) FROM t WHERE b = 'new'");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, []", "500, [[1]]"})
+    void purgeLeavesNoLaterRowInEarlierRestorePoint(int updatedRows, String kept) {
+        options = options.withStorage(options.storage().withMemtableBytes(64 << 20));
+        open(DIRECTORY);
+        run(TABLE, "INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 3000) i");
+        run("SET online_ddl = prefer", "SET online_dml = on", "UPDATE t SET v = 0 WHERE id <= " + updatedRows);
+        run("INSERT INTO t VALUES (0, 0, 'Vanished')", "CHECKPOINT", "DELETE FROM t WHERE id = 0");
+        assertTrue(isOnDisk("Vanished"));
+        check("[[1]]", "SELECT tarn_purge_restore_points(2)");
+        assertFalse(isOnDisk("Vanished"));
+        check(kept, "SELECT id" + VIEW + " WHERE restore_point_until IS NOT NULL");
+    }
+
     @Test
     void obeysPrivilegesAndPolicies() {
         open(DIRECTORY);

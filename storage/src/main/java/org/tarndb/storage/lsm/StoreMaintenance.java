@@ -239,7 +239,8 @@ public final class StoreMaintenance implements AutoCloseable {
         for (int i = confirmed.size() - 1; i >= 0; i--) { // Newest first
             NamedStore named = confirmed.get(i);
             if (named.isRetained() && named.store().heapBytes() > inlineBytes) {
-                dumped.put(named.origin(), dumpRetained(named, dumped.get(named.origin()), inlineBytes, pacer));
+                Dumped newer = isOfBatch(named) ? dumped.get(named.origin()) : null;
+                dumped.put(named.origin(), dumpRetained(named, newer, inlineBytes, pacer));
             }
         }
         confirmed.stream()
@@ -250,6 +251,16 @@ public final class StoreMaintenance implements AutoCloseable {
                 });
         advanceOpenVersions();
         stores.directory().onDump(bytesBefore - memtableBytes(confirmed));
+    }
+
+    /** Only a batch may share a later dump. That has later rows, so purging a later restore point must release it. */
+    private boolean isOfBatch(NamedStore retained) {
+        long id = retained.table().id();
+        return openVersions.get().stream()
+                .flatMap(version -> version.catalog().restorePoints().stream())
+                .filter(point -> point.loss() == RestorePoint.Loss.FEW_ROWS)
+                .flatMap(point -> point.tables().stream())
+                .anyMatch(table -> table.beforeId() == id || table.afterId() == id);
     }
 
     /** Two forms of the same content: from before a dump, and with the runs of that dump. */

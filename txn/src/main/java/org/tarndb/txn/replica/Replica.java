@@ -307,7 +307,7 @@ public final class Replica {
             DatabaseVersion base = pipeline.tip();
             List<Replay.Commit> optimistic = base == before ? first : replay(base, items);
             pipeline.underLatch(() -> {
-                // Only a step of a job can have moved a follower's tip.
+                // Only a local change can have moved a follower's tip.
                 List<Replay.Commit> commits = pipeline.tip() == base ? optimistic : replay(pipeline.tip(), items);
                 commits.forEach(commit -> pipeline.applyCommitted(commit.version(), commit.id()));
                 pipeline.setPosition(position);

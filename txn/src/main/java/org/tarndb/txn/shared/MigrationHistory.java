@@ -1,10 +1,12 @@
 package org.tarndb.txn.shared;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -280,7 +282,22 @@ public final class MigrationHistory {
             }
             change = new ForgetMigrations(
                     ids, erasesText ? ForgetMigrations.Extent.TEXT : ForgetMigrations.Extent.RESTORE_POINT, tableIds);
-            commit = context.pipeline.prepare(Changes.ofCatalog(change), Durability.SYNC, null);
+            long csn = migrationId == null
+                    ? 0
+                    : Objects.requireNonNull(MigrationLog.find(tip, migrationId))
+                            .csn();
+            // The files of an earlier batch can hold later rows, which it hides.
+            List<Long> batches = tip.catalog().restorePoints().stream()
+                    .filter(point -> point.loss() == RestorePoint.Loss.FEW_ROWS
+                            && point.csn() < csn
+                            && (tableIds.isEmpty() || !Collections.disjoint(point.tableIds(), tableIds)))
+                    .map(RestorePoint::migrationId)
+                    .toList();
+            commit = context.pipeline.prepare(
+                    Changes.ofCatalog(change)
+                            .with(new ForgetMigrations(batches, ForgetMigrations.Extent.RESTORE_POINT, null)),
+                    Durability.SYNC,
+                    null);
         }
         commit.awaitConfirmed(context.env.waits());
         context.pipeline.underLatch(() -> context.history.restartAt(context.pipeline.confirmed()));

@@ -77,7 +77,7 @@ final class RetentionLimit {
 
     /** Returns whether restore points have been released since the previous call. Batches report it once a second. */
     boolean takeReleased() {
-        return !isInLoop && released.get() && released.getAndSet(false);
+        return (!isInLoop || clock.nanoTime() - batchPauseEndNanos >= 0) && released.get() && released.getAndSet(false);
     }
 
     /** Returns the time at which {@link #enforce} must run even without a commit, or {@link Waits#NO_DEADLINE}. */
