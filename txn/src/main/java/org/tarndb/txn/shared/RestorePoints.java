@@ -270,7 +270,7 @@ public final class RestorePoints {
 
     /**
      * Returns the migration IDs of the restore points that get space. Each user's get it in the order of the list, and
-     * the user who then has the least goes next, so that nobody can displace an equal share (max-min fairness).
+     * the user who then has the least goes next, so that each keeps an equal share (max-min fairness).
      */
     private static Set<Long> allot(List<Size> sizes, long limitBytes, long heapBytes) {
         Map<Long, Deque<Size>> queues = new TreeMap<>();
