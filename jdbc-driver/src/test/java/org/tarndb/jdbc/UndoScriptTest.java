@@ -240,6 +240,102 @@ class UndoScriptTest {
         run(session, script.replaceFirst("SELECT tarn_undo_check_keys.*", ""));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ALTER TABLE t DROP b | DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n')
+            UPDATE t SET c = 0   | DELETE FROM t WHERE id = 2; COMMIT; INSERT INTO t VALUES (2, 'n', 1, 0)
+            UPDATE t SET c = 0   | WITH d AS (DELETE FROM t WHERE id = 2 RETURNING *) INSERT INTO t TABLE d
+            UPDATE t SET c = 0   | DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n') ON CONFLICT DO NOTHING
+            UPDATE t SET c = 0   | DELETE FROM t; MERGE INTO t USING (SELECT) s ON false WHEN NOT MATCHED THEN INSERT VALUES (2, 'n')
+            UPDATE t SET c = 0   | DELETE FROM t; INSERT INTO t VALUES (0, 'n'); UPDATE t SET id = 2
+            UPDATE t SET c = 0   | DELETE FROM t; COMMIT; INSERT INTO t SELECT i, 'n' FROM generate_series(2, 20000) i
+            DELETE FROM t WHERE id = 1; INSERT INTO t VALUES (0, 'm'); UPDATE t SET c = 0 \
+                | DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n')
+            """)
+    void rejectsReusedKey(String migration, String write) throws SQLException {
+        migrate(migration);
+        assertFails("55000", "(id)=(2)", () -> undo("BEGIN; " + write + "; COMMIT"));
+        assertFails("55000", "(id)=(2)", () -> undo("SELECT"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            lsm    | ALTER TABLE u DROP v        | TRUNCATE u; INSERT INTO u VALUES (2); CHECKPOINT
+            memory | ALTER TABLE u DROP v        | DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n'); INSERT INTO u VALUES (2)
+            lsm    | UPDATE u SET v = 0          | CHECKPOINT; DELETE FROM u1 WHERE id = 2; INSERT INTO u1 VALUES (2, 0)
+            memory | TRUNCATE u; INSERT INTO u VALUES (2, 0) | DELETE FROM u; INSERT INTO u VALUES (2, 0)
+            lsm    | ALTER TABLE t ADD d int; INSERT INTO u VALUES (3, 0) | DELETE FROM u; INSERT INTO u VALUES (3, 0)
+            """)
+    void remembersReusedKeyAcrossRestart(String engine, String migration, String write) throws SQLException {
+        run(writer, "CREATE TABLE u (id int PRIMARY KEY REFERENCES t ON DELETE CASCADE, v int) PARTITION BY LIST (id)");
+        run(writer, "CREATE TABLE u1 PARTITION OF u DEFAULT WITH (engine = '" + engine + "')");
+        run(writer, "INSERT INTO u VALUES (1, 10), (2, 20)");
+        migrate(migration);
+        for (String sql : write.split(";", 0)) {
+            run(writer, sql);
+        }
+        close();
+        open();
+        assertFails("55000", "newer rows of table \"u\" have the keys", () -> undo("SELECT"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "TRUNCATE t; INSERT INTO t SELECT i, 'n', 1, 0 FROM generate_series(2, 5000) i",
+                "DELETE FROM t WHERE id > 1; INSERT INTO t VALUES (2, 'n', 1, 0)"
+            })
+    void remembersKeyThatLaterMigrationHasReused(String later) throws SQLException {
+        migrate("UPDATE t SET c = 0");
+        migrate(later);
+        run(session, "SELECT tarn_purge_restore_points(2)");
+        assertFails("55000", "(id)=(2)", () -> run(session, query("SELECT tarn_undo(1)").get(0)));
+    }
+
+    @Test
+    void acceptsKeysThatAreNotReused() throws SQLException {
+        migrate("UPDATE t SET c = 0 WHERE id > 1");
+        String script = script();
+        run(writer, "DELETE FROM t WHERE id = 1; INSERT INTO t VALUES (1, 'n', 1, 0)");
+        run(writer, "INSERT INTO t VALUES (2, 'n') ON CONFLICT (id) DO UPDATE SET a = 'n'");
+        run(writer, "BEGIN; SAVEPOINT s; DELETE FROM t; INSERT INTO t VALUES (3, 'n'); ROLLBACK TO s; COMMIT");
+        migrate("DELETE FROM t");
+        undo("SELECT"); // It inserts the same rows again.
+        run(session, script);
+        assertEquals(List.of("(1,n,1.0,0)", "(2,n,2.5,2)", "(3,a3,3.5,3)"), query(FIRST_ROWS));
+    }
+
+    @Test
+    void neverReusesRowIdAfterTruncation() throws SQLException {
+        run(writer, "CREATE TABLE u (a int, b int); INSERT INTO u VALUES (1, 1)");
+        migrate("ALTER TABLE u DROP b");
+        undo("SELECT");
+        migrate("ALTER TABLE u DROP b");
+        run(writer, "TRUNCATE u RESTART IDENTITY; INSERT INTO u VALUES (1)");
+        undo("SELECT");
+        assertEquals(List.of("(1,)"), query("SELECT u::text FROM u"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            t.id <> 2                                  | (1,a1,1.5,0) (2,n,,0) (3,a3,3.5,3)
+            t.ctid IN (SELECT ctid FROM t AS OF CSN ?) | (1,a1,,0) (2,n,,0) (3,a3,3.5,3)
+            """)
+    void skipsReusedKeyAfterEdit(String condition, String expected) throws SQLException {
+        migrate("ALTER TABLE t DROP b, ALTER c TYPE text USING -c");
+        String csn = query("SELECT csn_after FROM information_schema.tarn_migrations").get(0);
+        run(writer, "UPDATE t SET c = 0 WHERE id = 1");
+        for (int i = 0; i < 11; i++) {
+            run(writer, "DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n', 0)");
+        }
+        assertFails("55000", "include (id)=(2).", () -> undo("SELECT"));
+        run(
+                session,
+                script().replaceFirst("SELECT tarn_undo_check_keys.*'reused'.*", "")
+                        .replaceFirst("UPDATE public[^;]*", "$0 AND " + condition.replace("?", csn)));
+        assertEquals(expected, String.join(" ", query(FIRST_ROWS)));
+    }
+
     @Test
     void rejectsNewerPartition() throws SQLException {
         run(writer, "CREATE TABLE p (id int) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1)");
@@ -366,14 +462,27 @@ class UndoScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"u", "credential"}) // The history hides the literals of statements with the second name.
-    void rejectsSecondUndoAfterFirstHasLostItsRestorePoint(String table) throws SQLException {
+    @CsvSource({"u, false", "u, true", "credential, false"}) // The last name makes the history hide the literals.
+    void rejectsSecondUndoAfterFirstHasLostItsRestorePoint(String table, boolean erasesText) throws SQLException {
         run(writer, "CREATE TABLE " + table + " (a int); INSERT INTO " + table + " VALUES (1)");
         migrate("DELETE FROM " + table);
         String script = script();
         run(session, script);
-        run(session, "SELECT tarn_purge_restore_points(2)");
+        run(session, "SELECT tarn_purge_restore_points(2, " + erasesText + ")");
+        close();
+        open();
         assertFails("55000", "migration 2 has already undone", () -> run(session, script));
+    }
+
+    @Test
+    void identifiesUndoByItsCallAndNotByItsText() throws SQLException {
+        run(writer, "CREATE TABLE u (a int); INSERT INTO u VALUES (1)");
+        migrate("DELETE FROM u");
+        String script = script();
+        run(session, "SELECT tarn_undo_start(1, '{}')");
+        migrate("COMMENT ON TABLE t IS '\nSELECT tarn_undo_start(1, '");
+        run(session, script.replace("SELECT tarn_undo_start(1,", "select tarn_undo_start(0 + 1,"));
+        assertFails("55000", "migration 3 has already undone", () -> run(session, script));
     }
 
     @Test

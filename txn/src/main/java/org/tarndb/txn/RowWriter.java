@@ -162,17 +162,7 @@ public final class RowWriter {
         recordMove(table, key, KeyMoves.OTHER_PARTITION);
         count(table, Counter.ROWS_DELETED);
         insert(into, newRow);
-        listChangedKey(table, key, into, Objects.requireNonNull(insertedKey));
-    }
-
-    /** See {@link ChangedKeys}. The undo would pair a row with the earlier versions of its new key, so both keys count. */
-    private void listChangedKey(TableDef table, byte[] key, TableDef into, byte[] newKey) {
-        Supplier<String> description = () -> table.id() == into.id()
-                ? RowText.key(table, key) + " -> " + RowText.key(table, newKey)
-                : RowText.row(table, key) + " -> " + into.describe();
-        DatabaseVersion tip = statement.tip();
-        transaction.changedKeys().add(tip, table.id(), key, description);
-        transaction.changedKeys().add(tip, into.id(), newKey, description);
+        transaction.changedKeys().add(statement.tip(), table.id(), key, () -> RowText.row(table, key) + " -> " + into.describe());
     }
 
     /** Returns the key of the last {@link #insert}, or null. */
@@ -354,7 +344,7 @@ public final class RowWriter {
                 || (foreignKeys != null && foreignKeys.involves(tableId));
     }
 
-    /** Locks a primary key for an insert, and checks that it is unused. */
+    /** Locks a primary key for an inserted or moved row, checks that it is unused, and reports it to {@link ChangedKeys}. */
     private void lockNewKey(TableDef table, byte[] key) {
         LockKey lock = LockKey.row(table.id(), key);
         if (!statement.locks().tryLockKey(table, lock, LockMode.WRITE)) {
@@ -365,6 +355,10 @@ public final class RowWriter {
             requireAbsent(table, key);
         } else if (own != WriteSet.DELETED) {
             throw DuplicateKeys.primaryKeyViolation(table, key);
+        }
+        DatabaseVersion tip = statement.tip();
+        if (tip.catalog().hasRestorePoint(table.id())) {
+            transaction.changedKeys().addTaken(tip, table, key, transaction.isInSandbox());
         }
     }
 
@@ -510,7 +504,7 @@ public final class RowWriter {
             }
             movedRows.add(table, newKey, filled, originalKey);
             recordMove(table, key, newKey);
-            listChangedKey(table, key, table, newKey);
+            transaction.changedKeys().add(statement.tip(), table.id(), key, () -> RowText.key(table, key) + " -> " + RowText.key(table, newKey));
         }
         count(table, Counter.ROWS_UPDATED);
     }

@@ -97,6 +97,7 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
                 (version, cancellation) -> undone.requireLast(engine.database(), version.catalog()),
                 context);
         undone.requireUnaltered(objects, transaction.views().sharedCatalog(), this);
+        transaction.recorder().onUndo(migrationId);
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.planner.settings.SessionSettings;
-import org.tarndb.planner.undo.UndoneMigration;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -45,6 +44,9 @@ final class MigrationRecorder {
 
     /** The last result of {@link #withoutLiterals} at a start, by its argument. A loop of batches repeats both. */
     private Map.@Nullable Entry<MigrationEntry.Origin, MigrationEntry.Origin> lastStart;
+
+    /** The ID of the migration that the transaction undoes, or 0. */
+    private long undoneId;
 
     private boolean isInStatement;
     private boolean setsPassword;
@@ -84,7 +86,7 @@ final class MigrationRecorder {
     }
 
     private static String hide(String sql) {
-        return UndoneMigration.withUndoneId(Passwords.redact(Passwords.withoutLiterals(sql)), sql);
+        return Passwords.redact(Passwords.withoutLiterals(sql));
     }
 
     private static MigrationEntry.Origin withoutLiterals(MigrationEntry.Origin origin, boolean hasSecrets) {
@@ -129,6 +131,14 @@ final class MigrationRecorder {
         }
     }
 
+    /** Reports that the transaction undoes a migration. Its own entry may start later. */
+    void onUndo(long migrationId) {
+        undoneId = undoneId == 0 ? migrationId : undoneId;
+        if (running != null) {
+            running.setUndoneId(undoneId);
+        }
+    }
+
     /** Starts the entry unless it exists, and makes the commit of the transaction, which may start later, complete it. */
     void start(
             @Nullable Transaction transaction,
@@ -153,6 +163,7 @@ final class MigrationRecorder {
             running = database.migrations().start(first, durability, cancellation);
             origin = setsPassword ? first : described;
             running.setOrigin(origin);
+            running.setUndoneId(undoneId);
         }
         if (transaction != null) {
             attach(transaction);
@@ -194,6 +205,7 @@ final class MigrationRecorder {
     void onCommit() {
         running = null;
         error = null;
+        undoneId = 0;
     }
 
     /** Reports the end of a transaction. A running statement may still try again in another. */

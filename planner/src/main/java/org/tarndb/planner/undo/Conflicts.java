@@ -128,6 +128,9 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                         + switch (scope) {
                             case DAMAGED ->
                                 "Delete the next statement to proceed. Such rows then count as new, unless you first give them their earlier keys.";
+                            case REUSED ->
+                                "To treat them as the earlier rows, delete the next statement. To leave them as they are, also"
+                                        + " exclude their keys in each UPDATE and DELETE of the table below.";
                             case NEW ->
                                 "To discard the writes, delete the next statement. To keep the table, also rename it instead of dropping it.";
                             default -> "To pair the rows by their keys anyway, delete the next statement.";

@@ -29,6 +29,8 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     enum Scope {
         /** Rejects a later change to the key of a row whose values the undo restores. */
         DAMAGED,
+        /** Rejects a newer row with the key of a row that the undo updates or deletes. */
+        REUSED,
         /** Rejects any later write to a row that the migration has inserted. */
         INSERTED,
         /** Rejects any later write to a row that the migration has inserted or changed. */
@@ -103,7 +105,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     /** Throws OBJECT_NOT_IN_STATE if the writes up to a version make the undo ambiguous. */
     @Override
     public void accept(DatabaseVersion version, Cancellation cancellation) {
-        List<String> rows = scope == Scope.DAMAGED ? findChangedKeys(version) : findWrites(version, cancellation);
+        List<String> rows = scope == Scope.DAMAGED || scope == Scope.REUSED ? findChangedKeys(version) : findWrites(version, cancellation);
         if (!rows.isEmpty()) {
             throw Conflicts.error(migration.refusal(problem(root, scope)), rows);
         }
@@ -113,6 +115,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         return switch (scope) {
             case DAMAGED ->
                 "rows of " + table.describe() + " have got another key since, so their values would not return";
+            case REUSED -> "newer rows of " + table.describe() + " have the keys of earlier ones";
             case NEW -> table.describe() + " would be dropped, but has been written since";
             default ->
                 "the keys of " + table.describe() + " may have been changed, and such rows have been written since";
@@ -128,7 +131,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                 .tables()
                 .stream()
                 .filter(table -> checked.containsKey(table.id()))
-                .flatMap(table -> table.changedKeys().stream())
+                .flatMap(table -> table.keys(scope == Scope.REUSED).stream())
                 .distinct()
                 .limit(Conflicts.LISTED_ROWS)
                 .toList();

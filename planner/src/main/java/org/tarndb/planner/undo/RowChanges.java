@@ -168,7 +168,7 @@ final class RowChanges {
     /** Returns the checks for the rows of a table, or for those of all partitions, between which a row can move. */
     static List<Scope> keyChecks(List<RowChanges> leaves) {
         if (Lists.anyMatch(leaves, leaf -> leaf.isReplaced)) {
-            return List.of(Scope.ALL);
+            return List.of(Scope.ALL, Scope.REUSED);
         }
         boolean hasDeleted = Lists.anyMatch(leaves, leaf -> leaf.hasDeleted);
         boolean hasInserted = Lists.anyMatch(leaves, leaf -> leaf.hasInserted);
@@ -183,8 +183,12 @@ final class RowChanges {
         } else if (hasDeleted && hasInserted) {
             scopes.add(Scope.INSERTED);
         }
-        if (Lists.anyMatch(leaves, leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()))) {
+        boolean hasDamaged = Lists.anyMatch(leaves, leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()));
+        if (hasDamaged) {
             scopes.add(Scope.DAMAGED);
+        }
+        if ((hasDamaged || hasInserted) && Lists.anyMatch(leaves, leaf -> leaf.after.hasPrimaryKey())) {
+            scopes.add(Scope.REUSED);
         }
         return scopes;
     }

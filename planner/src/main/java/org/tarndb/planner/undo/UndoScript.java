@@ -316,7 +316,7 @@ public final class UndoScript {
         script.add(
                 "Fails if these objects have been altered since, or a later migration has written the same tables."
                         + " Reverse that first, or adapt this script to it and delete the next statement.",
-                UndoneMigration.startCall(migration.entry().id()) + " ARRAY["
+                "SELECT tarn_undo_start(" + migration.entry().id() + ", ARRAY["
                         + String.join(
                                 ", ",
                                 objects.stream()

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,6 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
 
     private static final Pattern NO_CHANGE =
             Pattern.compile("(BEGIN|START|SET|RESET|SHOW|SELECT|COMMIT)\\b", Pattern.CASE_INSENSITIVE);
-    private static final Pattern START_CALL = Pattern.compile("(?m)^SELECT tarn_undo_start\\((\\d{1,18}),");
 
     /** Returns a migration, or the last committed one for null. Throws unless it has a restore point. */
     public static UndoneMigration find(Database database, @Nullable Long id) {
@@ -195,17 +193,6 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 .findFirst();
     }
 
-    /** Returns the beginning of the statement that starts an undo, by which the history also identifies it. */
-    static String startCall(long id) {
-        return "SELECT tarn_undo_start(" + id + ",";
-    }
-
-    /** Returns a statement's text without literals, with the ID restored if the statement starts an undo. */
-    public static String withUndoneId(String withoutLiterals, String sql) {
-        Matcher call = START_CALL.matcher(sql);
-        return call.find() ? withoutLiterals.replace("SELECT tarn_undo_start(?,", call.group()) : withoutLiterals;
-    }
-
     /** Returns those of some objects, given by their {@linkplain #label labels}, that have been altered since. */
     List<String> altered(Collection<String> objects, Catalog current, SessionCatalog session) {
         Map<String, Set<String>> migrated = dump(after(), session);
@@ -263,7 +250,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return entries.stream()
                 .filter(other -> other.csn() > undone.csn()
                         && !other.isEmpty()
-                        && undoneBy(other) == undone.id()
+                        && other.undoneId() == undone.id()
                         && undoInEffect(entries, other) == 0)
                 .mapToLong(MigrationEntry::id)
                 .findFirst()
@@ -318,15 +305,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     private static long undoneBy(List<MigrationEntry> entries, long id) {
         return entries.stream()
                 .filter(other -> other.id() == id)
-                .mapToLong(UndoneMigration::undoneBy)
-                .findFirst()
-                .orElse(0);
-    }
-
-    private static long undoneBy(MigrationEntry undo) {
-        return undo.origin().statements().stream()
-                .flatMap(sql -> START_CALL.matcher(sql).results())
-                .mapToLong(call -> Long.parseLong(call.group(1)))
+                .mapToLong(MigrationEntry::undoneId)
                 .findFirst()
                 .orElse(0);
     }

@@ -19,8 +19,12 @@ import org.jspecify.annotations.Nullable;
  * engine. Tables and columns have numbers, which survive a change of the name.
  */
 record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
-    /** A committed change of a row's primary key, with the number of its table and the earlier key. */
-    record Move(int table, int key) {}
+    /**
+     * A committed change of a row's primary key, with the number of its table and the earlier key.
+     *
+     * @param isArrival whether an inserted or moved row has instead taken this key
+     */
+    record Move(int table, int key, boolean isArrival) {}
 
     /** The model's counterpart of a SQL error. */
     static final class Rejected extends RuntimeException {
@@ -176,7 +180,11 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
         Merge(UndoModel before, UndoModel after, UndoModel now) {
             result.moves.addAll(now.moves);
             for (Move move : now.moves.subList(after.moves.size(), now.moves.size())) {
-                checkMove(move.key, before.tables.get(move.table), after.tables.get(move.table));
+                if (move.isArrival) {
+                    checkArrival(move, before.tables.get(move.table), after.tables.get(move.table), now);
+                } else {
+                    checkMove(move.key, before.tables.get(move.table), after.tables.get(move.table));
+                }
             }
             for (int number : union(before.tables, after.tables, now.tables)) {
                 Table table = mergeTable(before.tables.get(number), after.tables.get(number), now.tables.get(number));
@@ -197,6 +205,24 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
                         "a damaged row has got another key");
                 doubts.add("a row that the migration may have written has got another key");
             }
+        }
+
+        /** A row under a key that the migration's result had is another row. The undo must not change it. */
+        private void checkArrival(Move move, @Nullable Table before, @Nullable Table after, UndoModel now) {
+            Map<Integer, String> row = after == null ? null : after.rows().get(move.key);
+            if (before == null || row == null) {
+                return;
+            }
+            Map<Integer, String> oldRow = before.rows().get(move.key);
+            Table current = now.tables.get(move.table);
+            require(
+                    current == null
+                            || !current.rows().containsKey(move.key)
+                            || (oldRow != null
+                                    && before.columns().keySet().stream()
+                                            .allMatch(number -> Objects.equals(oldRow.get(number), row.get(number)))),
+                    "a newer row has the key of a changed one");
+            doubts.add("the key of a row that the migration may have written has been used again");
         }
 
         private @Nullable Table mergeTable(@Nullable Table before, @Nullable Table after, @Nullable Table now) {

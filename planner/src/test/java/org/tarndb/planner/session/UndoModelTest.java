@@ -198,7 +198,7 @@ class UndoModelTest {
         private static Prediction predictUndo(World world, int index) {
             Migration target = world.history().get(index);
             Merge merge = new Merge(target.before(), target.after(), world.now());
-            if (target.before().equals(target.after())) {
+            if (target.before().tables().equals(target.after().tables())) {
                 merge.doubts.add("a migration that has changed nothing needs no restore point");
             }
             List<Migration> later =

@@ -36,6 +36,9 @@ final class UndoWorkload {
     private int lastKey;
     private int lastValue = 10;
 
+    /** The number of the table and the key of the last row that a writer has tried to delete, or null. */
+    private Map.@Nullable Entry<Integer, Integer> vacated;
+
     UndoWorkload(Random random) {
         this.random = random;
     }
@@ -48,7 +51,7 @@ final class UndoWorkload {
             create.applyTo(model);
             statements.add(create.sql());
             for (int rows = 0; rows < 8; ) {
-                Statement insert = insert(create.table(), model.table("t" + create.table()), false);
+                Statement insert = insert(create.table(), model.table("t" + create.table()), ++lastKey);
                 if (isValid(insert, model)) {
                     insert.applyTo(model);
                     statements.add(insert.sql());
@@ -111,7 +114,7 @@ final class UndoWorkload {
             case 16, 17, 18 -> changes.update();
             case 19 -> changes.delete();
             case 20 -> random.nextBoolean() ? null : changes.truncate();
-            default -> insert(tableNumber, table, false);
+            default -> insert(tableNumber, table, ++lastKey);
         };
     }
 
@@ -317,21 +320,38 @@ final class UndoWorkload {
         }
     }
 
-    /** Returns an insert, update or delete of one row, which may fail. */
+    /** Returns an insert, update, delete or replacement of one row, which may fail. */
     Statement write(UndoModel model) {
+        Map.Entry<Integer, Integer> reused = vacated;
+        vacated = null;
+        Table owner = reused == null ? null : model.tables().get(reused.getKey());
+        if (reused != null && owner != null && owner.keyed() && random.nextBoolean()) {
+            return owner.rows().isEmpty() || random.nextInt(4) != 0
+                    ? insert(reused.getKey(), owner, reused.getValue())
+                    : changeKey(reused.getKey(), owner.name(), pick(owner.rows().keySet()), reused.getValue());
+        }
         Map.Entry<Integer, Table> entry = pick(model.tables().entrySet());
         Table table = entry.getValue();
         String name = table.name();
         int kind = random.nextInt(6);
         if (kind < 2 || table.rows().isEmpty()) {
-            return insert(entry.getKey(), table, table.keyed() && random.nextInt(3) == 0);
+            return insert(entry.getKey(), table, table.keyed() && random.nextInt(3) == 0 ? 1 + random.nextInt(lastKey) : ++lastKey);
         }
         int key = pick(table.rows().keySet());
         if (kind == 2) {
+            vacated = Map.entry(entry.getKey(), key);
             return new Statement(
                     "DELETE FROM " + name + " WHERE id = " + key,
                     entry.getKey(),
                     target -> target.table(name).rows().remove(key) == null ? 0 : 1);
+        }
+        if (table.keyed() && random.nextInt(6) == 0) {
+            Statement insert = insert(entry.getKey(), table, key);
+            return new Statement("WITH d AS (DELETE FROM %s WHERE id = %d RETURNING id) ".formatted(name, key)
+                    + insert.sql().replaceFirst("VALUES \\((.*)\\)", "SELECT $1 FROM (SELECT count(*) FROM d) n"), entry.getKey(), target -> {
+                target.table(name).rows().remove(key);
+                return insert.applyTo(target);
+            });
         }
         if (table.keyed() && random.nextInt(6) == 0) {
             return changeKey(entry.getKey(), name, key, ++lastKey);
@@ -355,14 +375,17 @@ final class UndoWorkload {
                 return 0;
             }
             require(model.table(name).rows().put(newKey, row) == null, "the key exists");
-            model.moves().add(new UndoModel.Move(tableNumber, key));
+            if (newKey == key) {
+                return 1;
+            }
+            model.moves().add(new UndoModel.Move(tableNumber, key, false));
+            model.moves().add(new UndoModel.Move(tableNumber, newKey, true));
             return 1;
         });
     }
 
-    private Statement insert(int tableNumber, Table table, boolean oldKey) {
+    private Statement insert(int tableNumber, Table table, int key) {
         String name = table.name();
-        int key = oldKey ? 1 + random.nextInt(lastKey) : ++lastKey;
         Map<String, @Nullable String> values = new LinkedHashMap<>();
         table.columns().values().stream()
                 .filter(column -> random.nextInt(3) != 0 || (column.notNull() && column.defaultValue() == null))
@@ -380,6 +403,7 @@ final class UndoWorkload {
             Map<Integer, String> row = target.defaultRow();
             values.forEach((column, value) -> assign(target, row, column, value));
             require(target.rows().put(key, row) == null, "the key exists");
+            model.moves().add(new UndoModel.Move(tableNumber, key, true));
             return 1;
         });
     }

@@ -2,6 +2,7 @@ package org.tarndb.storage.catalog;
 
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -210,6 +211,11 @@ public final class Catalog implements NameSource, PartitionHierarchy {
     /** Returns the restore points in commit order, including any that have expired but are not released yet. */
     public List<RestorePoint> restorePoints() {
         return graph.migrations().points();
+    }
+
+    /** Returns whether a restore point keeps the rows of a table. */
+    public boolean hasRestorePoint(long tableId) {
+        return Arrays.binarySearch(graph.migrations().tableIds(), tableId) >= 0;
     }
 
     public Catalog withMigrations(long historyId, List<RestorePoint> points) {

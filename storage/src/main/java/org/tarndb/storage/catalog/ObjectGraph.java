@@ -30,8 +30,17 @@ record ObjectGraph(
         IdMap<TableDef> shadows,
         Migrations migrations) {
     /** The shadow table with the history of migrations, or 0, and the restore points in commit order. */
-    record Migrations(long historyId, List<RestorePoint> points) {
-        static final Migrations NONE = new Migrations(0, List.of());
+    @SuppressWarnings("ArrayRecordComponent") // Each insert searches the sorted IDs, and must not allocate.
+    record Migrations(long historyId, List<RestorePoint> points, long[] tableIds) {
+        static final Migrations NONE = new Migrations(0, List.of(), new long[0]);
+
+        Migrations(long historyId, List<RestorePoint> points) {
+            this(historyId, points, points.stream()
+                    .flatMap(point -> point.tables().stream())
+                    .mapToLong(RestorePoint.Table::id)
+                    .sorted()
+                    .toArray());
+        }
     }
 
     /** Creates a graph. {@code arrayNames} holds the result of {@link Catalog#irregularArrayNames}. */

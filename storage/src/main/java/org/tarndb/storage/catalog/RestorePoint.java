@@ -25,7 +25,7 @@ public record RestorePoint(
     /** The option that marks the shadow tables of restore points. */
     public static final String OPTION = "restore_point";
 
-    /** The number of rows that {@link Table#changedKeys} describes at most. */
+    /** The number of rows that {@link Table#changedKeys} and {@link Table#reusedKeys} each describe at most. */
     public static final int MAX_CHANGED_KEYS = 10;
 
     /** What a migration has dropped or overwritten, in descending order of importance. */
@@ -42,12 +42,26 @@ public record RestorePoint(
      * version without rows has no shadow table.
      *
      * @param changedKeys descriptions of the first rows that the migration has changed, and that have got another key or partition since
+     * @param reusedKeys descriptions of the first keys of changed or inserted rows that another row has taken since
      */
     public record Table(
             @Stored(1) long id,
             @Stored(2) long beforeId,
             @Stored(3) long afterId,
-            @Stored(4) List<String> changedKeys) {}
+            @Stored(4) List<String> changedKeys,
+            @Stored(5) List<String> reusedKeys) {
+        public List<String> keys(boolean areReused) {
+            return areReused ? reusedKeys : changedKeys;
+        }
+
+        private Table withKey(String row, boolean isReused) {
+            List<String> keys = Stream.concat(keys(isReused).stream(), Stream.of(row))
+                    .distinct()
+                    .limit(MAX_CHANGED_KEYS)
+                    .toList();
+            return new Table(id, beforeId, afterId, isReused ? changedKeys : keys, isReused ? keys : reusedKeys);
+        }
+    }
 
     /** The form in a stored catalog. Each catalog is described by its difference from the next newer one. */
     record StoredPoint(
@@ -74,17 +88,10 @@ public record RestorePoint(
         return tables.stream().map(Table::id).toList();
     }
 
-    /** Returns a copy that describes another row among the {@link Table#changedKeys} of a table, if there is room. */
-    public RestorePoint withChangedKey(long tableId, String row) {
+    /** Returns a copy that describes another row among the {@link Table#keys} of a table, if there is room. */
+    public RestorePoint withChangedKey(long tableId, String row, boolean isReused) {
         List<Table> changed = new ArrayList<>(tables);
-        changed.replaceAll(table -> table.id != tableId || table.changedKeys.size() >= MAX_CHANGED_KEYS
-                ? table
-                : new Table(
-                        tableId,
-                        table.beforeId,
-                        table.afterId,
-                        Stream.concat(table.changedKeys.stream(), Stream.of(row))
-                                .toList()));
+        changed.replaceAll(table -> table.id == tableId ? table.withKey(row, isReused) : table);
         return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, changed);
     }
 

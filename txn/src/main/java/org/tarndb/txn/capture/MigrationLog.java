@@ -81,7 +81,14 @@ public final class MigrationLog {
         return rows.next() ? ByteBuffer.wrap(rows.key()).getLong() : 0;
     }
 
-    /** Returns the IDs of the ended migrations without a restore point that leave no room for another entry. */
+    private static boolean hasRestorePoint(DatabaseVersion version, long id) {
+        return version.catalog().restorePoints().stream().anyMatch(point -> point.migrationId() == id);
+    }
+
+    /**
+     * Returns the IDs of the ended migrations without a restore point that leave no room for another entry. An undo
+     * stays for as long as it could be repeated.
+     */
     public static List<Long> excess(DatabaseVersion version) {
         SortedStore store = rowsOf(version);
         long bytes = store.heapBytes()
@@ -97,9 +104,11 @@ public final class MigrationLog {
         for (long count = store.size(); (count >= MAX_ENTRIES || bytes > MAX_BYTES) && rows.next(); count--) {
             long id = ByteBuffer.wrap(rows.key()).getLong();
             bytes -= rows.value().length;
-            if (version.catalog().restorePoints().stream().noneMatch(point -> point.migrationId() == id)
-                    && !decode(rows.value()).isRunning()) {
-                ids.add(id);
+            if (!hasRestorePoint(version, id)) {
+                MigrationEntry entry = decode(rows.value());
+                if (!entry.isRunning() && !(entry.csn() != 0 && hasRestorePoint(version, entry.undoneId()))) {
+                    ids.add(id);
+                }
             }
         }
         return ids;
@@ -131,7 +140,7 @@ public final class MigrationLog {
                 List<RestorePoint> points = new ArrayList<>(version.catalog().restorePoints());
                 for (CatalogChange.RecordChangedKeys.Row row : keys.rows()) {
                     points.replaceAll(point -> point.migrationId() == row.migrationId()
-                            ? point.withChangedKey(row.tableId(), row.description())
+                            ? point.withChangedKey(row.tableId(), row.description(), row.isReused())
                             : point);
                 }
                 version = withPoints(version, points);

@@ -832,13 +832,14 @@ public sealed interface CatalogChange extends Catalog.Change {
         }
     }
 
-    /** Adds rows to the {@link RestorePoint.Table#changedKeys} of the migrations that still have their restore points. */
+    /** Adds rows to the {@link RestorePoint.Table#keys} of the migrations that still have their restore points. */
     @Stored(107)
     record RecordChangedKeys(@Stored(1) List<Row> rows) implements CatalogChange {
         public record Row(
                 @Stored(1) long migrationId,
                 @Stored(2) long tableId,
-                @Stored(3) String description) {}
+                @Stored(3) String description,
+                @Stored(4) boolean isReused) {}
 
         @Override
         public Catalog applyTo(Catalog catalog) {

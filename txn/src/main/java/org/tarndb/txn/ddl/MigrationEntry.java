@@ -2,6 +2,9 @@ package org.tarndb.txn.ddl;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.version.SequencePosition;
 
@@ -12,6 +15,7 @@ import org.tarndb.storage.version.SequencePosition;
  * @param csn the CSN of the commit, or 0
  * @param isEmpty whether the migration has committed without changing anything
  * @param sequences the earlier positions of the sequences that it has dropped or altered, by ID
+ * @param storedUndoneId null if the entry was written before this field existed; use {@link #undoneId}
  */
 public record MigrationEntry(
         @Stored(1) long id,
@@ -25,7 +29,8 @@ public record MigrationEntry(
         @Stored(9) long waitedMicros,
         @Stored(10) long csn,
         @Stored(11) boolean isEmpty,
-        @Stored(12) Map<Long, SequencePosition> sequences) {
+        @Stored(12) Map<Long, SequencePosition> sequences,
+        @Stored(value = 13, nullable = true, optional = true) @Nullable Long storedUndoneId) {
 
     public enum Outcome {
         RUNNING,
@@ -47,7 +52,7 @@ public record MigrationEntry(
             @Stored(5) boolean hasSecrets) {}
 
     public static MigrationEntry running(long id, Origin origin, long jobId, long micros) {
-        return new MigrationEntry(id, origin, jobId, micros, 0, Outcome.RUNNING, "", "", 0, 0, false, Map.of());
+        return new MigrationEntry(id, origin, jobId, micros, 0, Outcome.RUNNING, "", "", 0, 0, false, Map.of(), 0L);
     }
 
     public boolean isRunning() {
@@ -59,7 +64,16 @@ public record MigrationEntry(
         return isEmpty ? csn : csn - 1;
     }
 
-    public MigrationEntry with(Origin newOrigin, long waited) {
+    /** Returns the ID of the migration that this one undoes, or 0. An entry without that field has it in its text. */
+    public long undoneId() {
+        if (storedUndoneId != null) {
+            return storedUndoneId;
+        }
+        Matcher call = Pattern.compile("(?m)^SELECT tarn_undo_start\\((\\d{1,18}),").matcher(String.join("\n", origin.statements));
+        return call.find() ? Long.parseLong(call.group(1)) : 0;
+    }
+
+    public MigrationEntry with(Origin newOrigin, long waited, long undone) {
         return new MigrationEntry(
                 id,
                 newOrigin,
@@ -72,7 +86,7 @@ public record MigrationEntry(
                 waited,
                 csn,
                 isEmpty,
-                sequences);
+                sequences, undone);
     }
 
     /** Returns the entry for a commit record, which cannot know its own CSN and time. */
@@ -89,19 +103,19 @@ public record MigrationEntry(
                 waitedMicros,
                 0,
                 changesNothing,
-                positions);
+                positions, undoneId());
     }
 
     public MigrationEntry committedAt(long commitCsn, long micros) {
         return new MigrationEntry(
-                id, origin, jobId, startedMicros, micros, outcome, "", "", waitedMicros, commitCsn, isEmpty, sequences);
+                id, origin, jobId, startedMicros, micros, outcome, "", "", waitedMicros, commitCsn, isEmpty, sequences, undoneId());
     }
 
     /** Returns the entry after an error, or after a rollback if the SQLSTATE is empty. */
     public MigrationEntry aborted(String state, String message, long micros) {
         Outcome result = state.isEmpty() ? Outcome.ROLLED_BACK : Outcome.FAILED;
         return new MigrationEntry(
-                id, origin, jobId, startedMicros, micros, result, state, message, waitedMicros, 0, false, Map.of());
+                id, origin, jobId, startedMicros, micros, result, state, message, waitedMicros, 0, false, Map.of(), undoneId());
     }
 
     /** Returns a copy without the statements and the error message, which can quote data. */
@@ -119,6 +133,6 @@ public record MigrationEntry(
                 waitedMicros,
                 csn,
                 isEmpty,
-                sequences);
+                sequences, undoneId());
     }
 }

@@ -126,7 +126,7 @@ public final class RestorePoints {
         for (long id : kept) {
             long beforeId = ids.getAsLong();
             tables.add(
-                    new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of()));
+                    new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of(), List.of()));
         }
         return tables;
     }

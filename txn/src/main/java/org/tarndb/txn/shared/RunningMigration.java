@@ -43,7 +43,11 @@ public final class RunningMigration {
     }
 
     public void setOrigin(MigrationEntry.Origin origin) {
-        entry = entry.with(origin, entry.waitedMicros());
+        entry = entry.with(origin, entry.waitedMicros(), entry.undoneId());
+    }
+
+    public void setUndoneId(long id) {
+        entry = entry.with(entry.origin(), entry.waitedMicros(), id);
     }
 
     /** Records the longest wait of another transaction for the locks of an owner, which is about to release them. */
@@ -52,7 +56,7 @@ public final class RunningMigration {
         if (context.locks.waitingCount() > 0) {
             micros = Math.max(micros, context.locks.longestWaitFor(holder).toNanos() / 1000);
         }
-        entry = entry.with(entry.origin(), Math.max(micros, entry.waitedMicros()));
+        entry = entry.with(entry.origin(), Math.max(micros, entry.waitedMicros()), entry.undoneId());
     }
 
     /**
