@@ -9,8 +9,10 @@ import static org.tarndb.jdbc.Sql.run;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -189,17 +191,24 @@ class ExtensionTest {
                 assertTrue(String.valueOf(e.getMessage()).contains("needs extension \"routes\""), e.getMessage());
                 try (Connection connection = DriverManager.getConnection(url)) {
                     assertEquals(List.of(2000L), column(connection, "SELECT count(*) FROM trip WHERE r @> 'end'"));
-                    run(connection, "CREATE INDEX ON trip (id) ONLINE");
-                    run(connection, "DROP EXTENSION routes CASCADE; CHECKPOINT");
-                }
-                assertState("58P01", () -> driver.connect(url, new Properties())); // The restore point needs it.
-                try (Connection connection = DriverManager.getConnection(url)) {
-                    column(connection, "SELECT tarn_purge_restore_points()");
+                    run(connection, "ALTER TABLE trip ADD late route DEFAULT 'a>b'");
+                    run(connection, "SET online_ddl = prefer; DROP EXTENSION routes CASCADE");
                     run(connection, "CHECKPOINT");
                 }
                 try (Connection connection = driver.connect(url, new Properties())) {
-                    run(connection, "UPDATE trip SET id = -id");
+                    run(connection, "UPDATE trip SET id = id");
+                    run(connection, "VACUUM FULL; CHECKPOINT");
                     assertEquals(List.of(2000L), column(connection, "SELECT count(trip.*) FROM trip"));
+                    for (String sql : List.of(
+                            "SELECT tarn_undo()",
+                            "SELECT id FROM trip AS OF CSN (SELECT csn_before FROM information_schema.tarn_migrations)")) {
+                        e = assertState("58P01", () -> column(connection, sql));
+                        assertTrue(String.valueOf(e.getMessage()).contains("restore point needs extension \"routes\""), e.getMessage());
+                    }
+                }
+                try (Connection connection = DriverManager.getConnection(url)) {
+                    run(connection, (String) column(connection, "SELECT tarn_undo()").get(0));
+                    assertEquals(List.of(2000L), column(connection, "SELECT count(*) FROM trip WHERE r @> 'end' AND late @> 'b'"));
                 }
             }
         }
@@ -210,17 +219,18 @@ class ExtensionTest {
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             urls.add(new File(entry).toURI().toURL());
         }
-        String tests = RouteExtension.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toString();
         return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()) {
             @Override
             public Enumeration<URL> getResources(String name) throws IOException {
-                List<URL> found = Collections.list(super.getResources(name));
-                found.removeIf(url -> name.endsWith(Extension.class.getName())
-                        && url.toString().startsWith(tests));
+                List<URL> found = new ArrayList<>();
+                for (URL url : Collections.list(super.getResources(name))) {
+                    try (InputStream in = url.openStream()) {
+                        if (!name.endsWith(Extension.class.getName())
+                                || !new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(RouteExtension.class.getName())) {
+                            found.add(url);
+                        }
+                    }
+                }
                 return Collections.enumeration(found);
             }
         };

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -471,6 +472,21 @@ class UndoScriptTest {
         run(session, "SELECT tarn_purge_restore_points(2, " + erasesText + ")");
         close();
         open();
+        assertFails("55000", "migration 2 has already undone", () -> run(session, script));
+    }
+
+    @Test
+    @Tag("slow")
+    void keepsEntryOfUndoWhileItCouldBeRepeated() throws SQLException {
+        run(writer, "CREATE TABLE u (a int); INSERT INTO u VALUES (1)");
+        migrate("DELETE FROM u");
+        String script = script();
+        run(session, script);
+        run(session, "SELECT tarn_purge_restore_points(2)");
+        for (int i = 0; i < 100; i++) { // These entries exceed the size of the history.
+            migrate("UPDATE t SET c = 0 WHERE id = 1 AND a <> '" + "\u4e00".repeat(15_000) + "'");
+        }
+        assertEquals(List.of("0"), query("SELECT count(*) FROM information_schema.tarn_migrations WHERE id = 3"));
         assertFails("55000", "migration 2 has already undone", () -> run(session, script));
     }
 

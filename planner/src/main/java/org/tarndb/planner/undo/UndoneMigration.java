@@ -35,6 +35,7 @@ import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.ddl.MigrationEntry;
+import org.tarndb.txn.shared.RestorePoints;
 
 /**
  * A committed migration with its restore point. The caller must hold a pin while it reads rows.
@@ -67,6 +68,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         DatabaseVersion version = database.confirmedVersion();
         for (RestorePoint point : database.migrations().restorePoints(version.catalog())) {
             if (point.migrationId() == entry.id()) {
+                RestorePoints.requireProviders(point.before());
+                RestorePoints.requireProviders(point.after());
                 return new UndoneMigration(entry, point, version);
             }
         }

@@ -69,6 +69,7 @@ public final class CatalogCodec {
                     AddressMap.of(comments),
                     access,
                     Objects.requireNonNullElse(streams, ChangeStreams.NONE));
+            catalog.extensions().forEach(ExtensionDef::requireProvider);
             return catalog.withMigrations(historyId, RestorePoint.decode(restorePoints, catalog));
         }
     }

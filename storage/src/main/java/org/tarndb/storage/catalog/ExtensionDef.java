@@ -24,11 +24,14 @@ public record ExtensionDef(
     /** The name under which the catalog finds all extensions. */
     static final ObjectName ALL = new ObjectName("", "");
 
-    /** Throws FILE_FORMAT_UNKNOWN if the provider is missing, which keeps such a database from opening. */
     public ExtensionDef {
-        ExtensionType.requireProvider(name.name(), types);
         types = List.copyOf(types);
         requires = List.copyOf(requires);
+    }
+
+    /** Throws FILE_FORMAT_UNKNOWN if the provider is missing. Only a restore point may have such an extension. */
+    public void requireProvider() {
+        ExtensionType.requireProvider(name.name(), types);
     }
 
     public static ObjectAddress address(String extension) {

@@ -58,20 +58,47 @@ public final class ExtensionType extends SqlType {
         this.id = id;
     }
 
-    /** The type of a dropped column, which old rows still describe after its provider has been removed. */
+    /**
+     * The type of a dropped column, which old rows and restore points still describe after its provider has been removed.
+     * A value is its encoding, so that a checkpoint can store it again.
+     */
     private record Missing(String extension, String name) implements DataType {
         @Override
         public Class<?> javaClass() {
-            return Void.class;
+            return ByteBuffer.class;
+        }
+
+        @Override
+        public Object decode(byte[] bytes) {
+            return ByteBuffer.wrap(bytes);
+        }
+
+        @Override
+        public byte[] encode(Object value) {
+            return ((ByteBuffer) value).array();
         }
 
         @Override
         public Object parse(String text) {
-            throw missing("type \"" + name + "\" of extension \"" + extension + "\"");
+            throw error();
+        }
+
+        @Override
+        public String format(Object value) {
+            throw error();
+        }
+
+        @Override
+        public byte[] sortKey(Object value) {
+            throw error();
+        }
+
+        private TarnException error() {
+            return missing("type \"" + name + "\" of extension \"" + extension + "\"");
         }
     }
 
-    /** Returns a type. If the class path lacks it, reading a value throws FILE_FORMAT_UNKNOWN. */
+    /** Returns a type. If the class path lacks it, using a value throws FILE_FORMAT_UNKNOWN. */
     public static ExtensionType of(Name name) {
         List<DataType> types = FinderHolder.FINDER.types().getOrDefault(name.extension, List.of());
         for (int i = 0; i < types.size(); i++) {

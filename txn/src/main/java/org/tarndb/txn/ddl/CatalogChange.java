@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
@@ -142,6 +143,12 @@ public sealed interface CatalogChange extends Catalog.Change {
     /** Creates a view, sequence or type, or replaces the one with the same ID. */
     @Stored(5)
     record PutObject(@Stored(1) SchemaObject object) implements CatalogChange {
+        public PutObject {
+            if (object instanceof ExtensionDef extension) {
+                extension.requireProvider();
+            }
+        }
+
         @Override
         public Catalog applyTo(Catalog catalog) {
             if (!catalog.hasSchema(object.name().schema())

@@ -20,6 +20,7 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RestorePoint.Loss;
 import org.tarndb.storage.catalog.TableDef;
@@ -190,6 +191,18 @@ public final class RestorePoints {
         return true;
     }
 
+    /** Throws FILE_FORMAT_UNKNOWN if a catalog of a restore point has an extension that the class path lacks. */
+    public static void requireProviders(Catalog catalog) {
+        for (ExtensionDef extension : catalog.extensions()) {
+            try {
+                extension.requireProvider();
+            } catch (TarnException e) {
+                throw new TarnException(e.code(), "the restore point needs " + extension.describe() + ", which is not on the class path", e)
+                        .withHint("Add the jar that provides it.");
+            }
+        }
+    }
+
     /** Returns a view of what some restore points of a version keep for a CSN, or null if they keep nothing. */
     static @Nullable ReadView viewAt(long csn, List<RestorePoint> points, DatabaseVersion source) {
         Catalog catalog = null;
@@ -205,6 +218,7 @@ public final class RestorePoints {
         if (catalog == null) {
             return null;
         }
+        requireProviders(catalog);
         catalog = catalog.withUnusableIndexes(shadowIds.keySet());
         DatabaseVersion version = DatabaseVersion.empty().withCatalog(catalog);
         for (Map.Entry<Long, Long> kept : shadowIds.entrySet()) {

@@ -2,7 +2,6 @@ package org.tarndb.txn.commit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -92,7 +91,6 @@ class StoredFormatTest {
     @MethodSource("storedTypes")
     @Tag("slow")
     <T> void roundTripsRandomValues(Class<T> type) throws ReflectiveOperationException {
-        assumeFalse(type == ExtensionDef.class, "needs a provider, which only the planner has");
         for (long seed = 0; seed < 50; seed++) {
             T value = type.cast(randomValue(type, new Random(seed)));
             ByteWriter out = new ByteWriter();
