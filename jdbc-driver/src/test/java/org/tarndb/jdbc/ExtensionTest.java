@@ -203,12 +203,17 @@ class ExtensionTest {
                             "SELECT tarn_undo()",
                             "SELECT id FROM trip AS OF CSN (SELECT csn_before FROM information_schema.tarn_migrations)")) {
                         e = assertState("58P01", () -> column(connection, sql));
-                        assertTrue(String.valueOf(e.getMessage()).contains("restore point needs extension \"routes\""), e.getMessage());
+                        assertTrue(
+                                String.valueOf(e.getMessage()).contains("restore point needs extension \"routes\""),
+                                e.getMessage());
                     }
                 }
                 try (Connection connection = DriverManager.getConnection(url)) {
-                    run(connection, (String) column(connection, "SELECT tarn_undo()").get(0));
-                    assertEquals(List.of(2000L), column(connection, "SELECT count(*) FROM trip WHERE r @> 'end' AND late @> 'b'"));
+                    run(connection, (String)
+                            column(connection, "SELECT tarn_undo()").get(0));
+                    assertEquals(
+                            List.of(2000L),
+                            column(connection, "SELECT count(*) FROM trip WHERE r @> 'end' AND late @> 'b'"));
                 }
             }
         }
@@ -226,7 +231,8 @@ class ExtensionTest {
                 for (URL url : Collections.list(super.getResources(name))) {
                     try (InputStream in = url.openStream()) {
                         if (!name.endsWith(Extension.class.getName())
-                                || !new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(RouteExtension.class.getName())) {
+                                || !new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                                        .contains(RouteExtension.class.getName())) {
                             found.add(url);
                         }
                     }

@@ -290,7 +290,10 @@ class UndoScriptTest {
         migrate("UPDATE t SET c = 0");
         migrate(later);
         run(session, "SELECT tarn_purge_restore_points(2)");
-        assertFails("55000", "(id)=(2)", () -> run(session, query("SELECT tarn_undo(1)").get(0)));
+        assertFails(
+                "55000",
+                "(id)=(2)",
+                () -> run(session, query("SELECT tarn_undo(1)").get(0)));
     }
 
     @Test
@@ -324,7 +327,8 @@ class UndoScriptTest {
             """)
     void skipsReusedKeyAfterEdit(String condition, String expected) throws SQLException {
         migrate("ALTER TABLE t DROP b, ALTER c TYPE text USING -c");
-        String csn = query("SELECT csn_after FROM information_schema.tarn_migrations").get(0);
+        String csn = query("SELECT csn_after FROM information_schema.tarn_migrations")
+                .get(0);
         run(writer, "UPDATE t SET c = 0 WHERE id = 1");
         for (int i = 0; i < 11; i++) {
             run(writer, "DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n', 0)");
@@ -551,6 +555,13 @@ class UndoScriptTest {
         String script = script();
         run(writer, later);
         assertFails(sqlState, "cannot undo migration 1", () -> run(session, script));
+    }
+
+    @Test
+    void neverShiftsAttributes() throws SQLException {
+        run(writer, "CREATE TYPE pair AS (a int, b int); CREATE TABLE u AS SELECT ARRAY[(1, 2)::pair] AS v");
+        migrate("ALTER TYPE pair DROP ATTRIBUTE a, ADD ATTRIBUTE c int");
+        assertFails("0A000", "added and dropped attributes", () -> run(session, script()));
     }
 
     @Test

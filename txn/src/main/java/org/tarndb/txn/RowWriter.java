@@ -162,7 +162,9 @@ public final class RowWriter {
         recordMove(table, key, KeyMoves.OTHER_PARTITION);
         count(table, Counter.ROWS_DELETED);
         insert(into, newRow);
-        transaction.changedKeys().add(statement.tip(), table.id(), key, () -> RowText.row(table, key) + " -> " + into.describe());
+        transaction
+                .changedKeys()
+                .add(statement.tip(), table.id(), key, () -> RowText.row(table, key) + " -> " + into.describe());
     }
 
     /** Returns the key of the last {@link #insert}, or null. */
@@ -504,7 +506,13 @@ public final class RowWriter {
             }
             movedRows.add(table, newKey, filled, originalKey);
             recordMove(table, key, newKey);
-            transaction.changedKeys().add(statement.tip(), table.id(), key, () -> RowText.key(table, key) + " -> " + RowText.key(table, newKey));
+            transaction
+                    .changedKeys()
+                    .add(
+                            statement.tip(),
+                            table.id(),
+                            key,
+                            () -> RowText.key(table, key) + " -> " + RowText.key(table, newKey));
         }
         count(table, Counter.ROWS_UPDATED);
     }

@@ -374,10 +374,14 @@ class ClusterTest {
         cluster.run(leader, "CREATE TABLE t (id int PRIMARY KEY, v int); INSERT INTO t VALUES (7, 1)");
         cluster.run(leader, "UPDATE t SET v = 0 ONLINE");
         cluster.run(leader, "DELETE FROM t; INSERT INTO t VALUES (7, 0)");
-        cluster.run(leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
+        cluster.run(
+                leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
         String successor = cluster.write("INSERT INTO t VALUES (8, 0)");
         String script = cluster.run(successor, "SELECT tarn_undo()");
-        assertEquals("55000", assertThrows(SQLException.class, () -> cluster.run(successor, script)).getSQLState());
+        assertEquals(
+                "55000",
+                assertThrows(SQLException.class, () -> cluster.run(successor, script))
+                        .getSQLState());
     }
 
     private static boolean hasRunWith(String text, Path directory) throws IOException {

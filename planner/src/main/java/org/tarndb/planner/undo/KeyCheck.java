@@ -105,7 +105,9 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     /** Throws OBJECT_NOT_IN_STATE if the writes up to a version make the undo ambiguous. */
     @Override
     public void accept(DatabaseVersion version, Cancellation cancellation) {
-        List<String> rows = scope == Scope.DAMAGED || scope == Scope.REUSED ? findChangedKeys(version) : findWrites(version, cancellation);
+        List<String> rows = scope == Scope.DAMAGED || scope == Scope.REUSED
+                ? findChangedKeys(version)
+                : findWrites(version, cancellation);
         if (!rows.isEmpty()) {
             throw Conflicts.error(migration.refusal(problem(root, scope)), rows);
         }

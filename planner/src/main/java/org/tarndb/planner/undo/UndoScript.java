@@ -25,6 +25,7 @@ import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -329,6 +330,18 @@ public final class UndoScript {
                 refuse(
                         "Add the statements that give the labels their earlier names, and delete the next statement.",
                         "it has both added and renamed labels of " + type.describe());
+            }
+        }
+        for (CompositeTypeDef type : after.objects(CompositeTypeDef.class)) {
+            // Values return as text, which has no names. Only another number of attributes makes that cast fail.
+            if (before.object(type.id()) instanceof CompositeTypeDef old
+                    && old.columns().size() == type.columns().size()
+                    && Lists.anyMatch(
+                            Lists.range(old.columns().size()), i -> type.ordinalOfNumber(old.columnNumber(i)) < 0)
+                    && tables.values().stream().anyMatch(TableUndo::usesRows)) {
+                refuse(
+                        "Edit the USING clauses for the columns of this type, and delete the next statement.",
+                        "it has both added and dropped attributes of " + type.describe());
             }
         }
         for (TableUndo table : tables.values()) {

@@ -335,7 +335,10 @@ final class UndoWorkload {
         String name = table.name();
         int kind = random.nextInt(6);
         if (kind < 2 || table.rows().isEmpty()) {
-            return insert(entry.getKey(), table, table.keyed() && random.nextInt(3) == 0 ? 1 + random.nextInt(lastKey) : ++lastKey);
+            return insert(
+                    entry.getKey(),
+                    table,
+                    table.keyed() && random.nextInt(3) == 0 ? 1 + random.nextInt(lastKey) : ++lastKey);
         }
         int key = pick(table.rows().keySet());
         if (kind == 2) {
@@ -347,11 +350,15 @@ final class UndoWorkload {
         }
         if (table.keyed() && random.nextInt(6) == 0) {
             Statement insert = insert(entry.getKey(), table, key);
-            return new Statement("WITH d AS (DELETE FROM %s WHERE id = %d RETURNING id) ".formatted(name, key)
-                    + insert.sql().replaceFirst("VALUES \\((.*)\\)", "SELECT $1 FROM (SELECT count(*) FROM d) n"), entry.getKey(), target -> {
-                target.table(name).rows().remove(key);
-                return insert.applyTo(target);
-            });
+            return new Statement(
+                    "WITH d AS (DELETE FROM %s WHERE id = %d RETURNING id) ".formatted(name, key)
+                            + insert.sql()
+                                    .replaceFirst("VALUES \\((.*)\\)", "SELECT $1 FROM (SELECT count(*) FROM d) n"),
+                    entry.getKey(),
+                    target -> {
+                        target.table(name).rows().remove(key);
+                        return insert.applyTo(target);
+                    });
         }
         if (table.keyed() && random.nextInt(6) == 0) {
             return changeKey(entry.getKey(), name, key, ++lastKey);

@@ -35,11 +35,14 @@ record ObjectGraph(
         static final Migrations NONE = new Migrations(0, List.of(), new long[0]);
 
         Migrations(long historyId, List<RestorePoint> points) {
-            this(historyId, points, points.stream()
-                    .flatMap(point -> point.tables().stream())
-                    .mapToLong(RestorePoint.Table::id)
-                    .sorted()
-                    .toArray());
+            this(
+                    historyId,
+                    points,
+                    points.stream()
+                            .flatMap(point -> point.tables().stream())
+                            .mapToLong(RestorePoint.Table::id)
+                            .sorted()
+                            .toArray());
         }
     }
 

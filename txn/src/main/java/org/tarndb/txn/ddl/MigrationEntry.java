@@ -30,7 +30,9 @@ public record MigrationEntry(
         @Stored(10) long csn,
         @Stored(11) boolean isEmpty,
         @Stored(12) Map<Long, SequencePosition> sequences,
-        @Stored(value = 13, nullable = true, optional = true) @Nullable Long storedUndoneId) {
+
+        @Stored(value = 13, nullable = true, optional = true) @Nullable
+        Long storedUndoneId) {
 
     public enum Outcome {
         RUNNING,
@@ -69,7 +71,8 @@ public record MigrationEntry(
         if (storedUndoneId != null) {
             return storedUndoneId;
         }
-        Matcher call = Pattern.compile("(?m)^SELECT tarn_undo_start\\((\\d{1,18}),").matcher(String.join("\n", origin.statements));
+        Matcher call = Pattern.compile("(?m)^SELECT tarn_undo_start\\((\\d{1,18}),")
+                .matcher(String.join("\n", origin.statements));
         return call.find() ? Long.parseLong(call.group(1)) : 0;
     }
 
@@ -86,7 +89,8 @@ public record MigrationEntry(
                 waited,
                 csn,
                 isEmpty,
-                sequences, undone);
+                sequences,
+                undone);
     }
 
     /** Returns the entry for a commit record, which cannot know its own CSN and time. */
@@ -103,19 +107,44 @@ public record MigrationEntry(
                 waitedMicros,
                 0,
                 changesNothing,
-                positions, undoneId());
+                positions,
+                undoneId());
     }
 
     public MigrationEntry committedAt(long commitCsn, long micros) {
         return new MigrationEntry(
-                id, origin, jobId, startedMicros, micros, outcome, "", "", waitedMicros, commitCsn, isEmpty, sequences, undoneId());
+                id,
+                origin,
+                jobId,
+                startedMicros,
+                micros,
+                outcome,
+                "",
+                "",
+                waitedMicros,
+                commitCsn,
+                isEmpty,
+                sequences,
+                undoneId());
     }
 
     /** Returns the entry after an error, or after a rollback if the SQLSTATE is empty. */
     public MigrationEntry aborted(String state, String message, long micros) {
         Outcome result = state.isEmpty() ? Outcome.ROLLED_BACK : Outcome.FAILED;
         return new MigrationEntry(
-                id, origin, jobId, startedMicros, micros, result, state, message, waitedMicros, 0, false, Map.of(), undoneId());
+                id,
+                origin,
+                jobId,
+                startedMicros,
+                micros,
+                result,
+                state,
+                message,
+                waitedMicros,
+                0,
+                false,
+                Map.of(),
+                undoneId());
     }
 
     /** Returns a copy without the statements and the error message, which can quote data. */
@@ -133,6 +162,7 @@ public record MigrationEntry(
                 waitedMicros,
                 csn,
                 isEmpty,
-                sequences, undoneId());
+                sequences,
+                undoneId());
     }
 }

@@ -126,8 +126,8 @@ public final class RestorePoints {
         List<RestorePoint.Table> tables = new ArrayList<>();
         for (long id : kept) {
             long beforeId = ids.getAsLong();
-            tables.add(
-                    new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of(), List.of()));
+            tables.add(new RestorePoint.Table(
+                    id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of(), List.of()));
         }
         return tables;
     }
@@ -197,7 +197,10 @@ public final class RestorePoints {
             try {
                 extension.requireProvider();
             } catch (TarnException e) {
-                throw new TarnException(e.code(), "the restore point needs " + extension.describe() + ", which is not on the class path", e)
+                throw new TarnException(
+                                e.code(),
+                                "the restore point needs " + extension.describe() + ", which is not on the class path",
+                                e)
                         .withHint("Add the jar that provides it.");
             }
         }

@@ -79,9 +79,10 @@ public final class ChangedKeys {
      * @param key null if any row of the table may get another key
      */
     public void add(DatabaseVersion tip, long tableId, byte @Nullable [] key, Supplier<String> description) {
-        openLists(tip, tableId).removeIf(list -> !list.isReused
-                && (key == null || list.isAffected(tip, key))
-                && fill(list, description.get(), positions));
+        openLists(tip, tableId)
+                .removeIf(list -> !list.isReused
+                        && (key == null || list.isAffected(tip, key))
+                        && fill(list, description.get(), positions));
     }
 
     /** Reports an unused primary key that a row is taking. Requires a pin. */
@@ -165,8 +166,11 @@ public final class ChangedKeys {
             return changes;
         }
         boolean isUndo = changes.catalogChanges().stream()
-                .anyMatch(change -> change instanceof RecordMigration record && record.entry().undoneId() != 0);
-        List<Row> listed = rows.values().stream().filter(row -> !(isUndo && row.isReused())).toList();
+                .anyMatch(change -> change instanceof RecordMigration record
+                        && record.entry().undoneId() != 0);
+        List<Row> listed = rows.values().stream()
+                .filter(row -> !(isUndo && row.isReused()))
+                .toList();
         return listed.isEmpty() ? changes : changes.with(new RecordChangedKeys(listed));
     }
 }
