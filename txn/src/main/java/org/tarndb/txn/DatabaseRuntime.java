@@ -308,6 +308,7 @@ final class DatabaseRuntime {
         stored.checkpoints().removeLeftovers();
         long epoch = files.incrementOpenCount(
                 env.files(), recovered.state().outcomes().lastEpoch());
+        files.requireLock(); // From here on, a former owner serves no queries.
         Journal journal = FileJournal.open(
                 env,
                 files.journalFiles(),

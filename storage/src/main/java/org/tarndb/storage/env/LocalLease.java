@@ -186,7 +186,7 @@ final class LocalLease implements FileLease {
     @Override
     public void requireHeld() {
         if (ownerFile != null) {
-            ownerFile.requireOwned();
+            ownerFile.requireSoleReader();
         }
     }
 

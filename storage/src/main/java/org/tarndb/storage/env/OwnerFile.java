@@ -26,7 +26,7 @@ import org.tarndb.storage.error.TarnException;
  *
  * <p>A newcomer is rejected while the named process has the file open. It cannot see a process on another host or in
  * another PID namespace, and must assume a crash. It therefore replaces the file before it reads anything else, and an
- * owner {@linkplain #requireOwned() stops writing} once the name refers to another file. The owner keeps its file open, so
+ * owner {@linkplain #requireOwned(Path) stops writing} once the name refers to another file. The owner keeps its file open, so
  * that the inode number is not reused.
  */
 final class OwnerFile implements AutoCloseable {
@@ -34,8 +34,11 @@ final class OwnerFile implements AutoCloseable {
     private static final boolean LINUX = System.getProperty("os.name", "").equals("Linux");
     private static final int MAX_BYTES = 1024;
 
-    /** How long an owner relies on a check. A successor waits that long, so it finds what was written meanwhile. */
-    private static final long LEASE_NANOS = 100_000;
+    /** How long a write relies on a check. A successor waits that long, so it finds what was written meanwhile. */
+    private static final long WRITE_LEASE_NANOS = 100_000;
+
+    /** How long a query relies on a check. A successor recovers meanwhile, and commits only afterward. */
+    private static final long READ_LEASE_NANOS = 1_000_000;
 
     /** The position of the start time in /proc/PID/stat, counted from the field after the command. */
     private static final int START_FIELD = 19;
@@ -49,9 +52,15 @@ final class OwnerFile implements AutoCloseable {
     private final Path path;
     private final RandomAccessFile file;
     private final @Nullable Object inode;
-    private volatile long leaseEndNanos = System.nanoTime();
 
-    private OwnerFile(Path path, RandomAccessFile file) throws IOException {
+    /** A time at which the name no longer referred to the file of a predecessor. */
+    private final long takeoverNanos;
+
+    private volatile long checkedNanos;
+
+    private OwnerFile(Path path, RandomAccessFile file, long takeoverNanos) throws IOException {
+        this.takeoverNanos = takeoverNanos;
+        this.checkedNanos = takeoverNanos - READ_LEASE_NANOS;
         this.path = path;
         this.file = file;
         this.inode = inodeOf(path);
@@ -140,14 +149,21 @@ final class OwnerFile implements AutoCloseable {
     static @Nullable OwnerFile create(Path path, String description) throws IOException {
         Files.deleteIfExists(path);
         long deletedNanos = System.nanoTime();
-        OwnerFile owned = createNew(path, description);
-        while (System.nanoTime() - deletedNanos < LEASE_NANOS) {
-            Thread.onSpinWait();
-        }
+        OwnerFile owned = createNew(path, description, deletedNanos);
+        spinUntil(deletedNanos + WRITE_LEASE_NANOS);
         return owned;
     }
 
-    private static @Nullable OwnerFile createNew(Path path, String description) throws IOException {
+    /** Returns the current time, once that has reached a deadline. */
+    private static long spinUntil(long deadlineNanos) {
+        long nowNanos;
+        while ((nowNanos = System.nanoTime()) - deadlineNanos < 0) {
+            Thread.onSpinWait();
+        }
+        return nowNanos;
+    }
+
+    private static @Nullable OwnerFile createNew(Path path, String description, long takeoverNanos) throws IOException {
         try {
             LocalFileSystem.createPrivateFile(path);
         } catch (FileAlreadyExistsException e) {
@@ -161,7 +177,7 @@ final class OwnerFile implements AutoCloseable {
             if (file.getChannel().tryLock(LocalLease.LOCKED_BYTE, 1, false) == null) {
                 throw LocalLease.inUse(path, "another process");
             }
-            OwnerFile owned = new OwnerFile(path, file);
+            OwnerFile owned = new OwnerFile(path, file, takeoverNanos);
             try {
                 file.write(
                         (description + "\n" + OWN_PID + "\n" + OWN_START + " " + owned.inode + "\n").getBytes(UTF_8));
@@ -189,32 +205,31 @@ final class OwnerFile implements AutoCloseable {
         for (Path directory = path; directory != null; directory = directory.getParent()) {
             OwnerFile owned = OWNED.get(directory);
             if (owned != null) {
-                owned.requireOwned();
+                owned.requireOwned(System.nanoTime(), WRITE_LEASE_NANOS);
                 return;
             }
         }
     }
 
-    /** Throws DATABASE_IN_USE if the file has been lost before it was closed. */
-    void requireOwned() {
-        if (!renewLease() && OWNED.get(path.getParent()) == this) {
+    /** Waits until no predecessor can start a query, and throws DATABASE_IN_USE if a successor may have committed. */
+    void requireSoleReader() {
+        requireOwned(spinUntil(takeoverNanos + READ_LEASE_NANOS), READ_LEASE_NANOS);
+    }
+
+    /** Throws DATABASE_IN_USE if the file has been lost before it was closed, unless a recent check has succeeded. */
+    private void requireOwned(long nowNanos, long leaseNanos) {
+        if (nowNanos - checkedNanos < leaseNanos) {
+            return;
+        }
+        if (isCurrent()) {
+            checkedNanos = nowNanos;
+        } else if (OWNED.get(path.getParent()) == this) {
             throw new TarnException(
                             ErrorCode.DATABASE_IN_USE,
                             "lost the lock on database directory \"" + path.getParent() + "\"")
                     .withDetail("Another process has opened the database, or \"" + path + "\" was moved or deleted.")
                     .withHint("Close the database and open it again.");
         }
-    }
-
-    private boolean renewLease() {
-        long nowNanos = System.nanoTime();
-        if (nowNanos - leaseEndNanos >= 0) {
-            if (!isCurrent()) {
-                return false;
-            }
-            leaseEndNanos = nowNanos + LEASE_NANOS;
-        }
-        return true;
     }
 
     private boolean isCurrent() {
