@@ -338,13 +338,14 @@ public final class RunCursor implements BlockCursor {
             return;
         }
         int slots = parent.children.length;
+        boolean isSearch = target != null || (descending && !isStarted); // Queries often want only the last rows.
         boolean cached = parent.children[number] != null
-                || (target != null && slots > parent.size && parent.children[parent.size + number] != null);
+                || (isSearch && slots > parent.size && parent.children[parent.size + number] != null);
         blockNumber = number - step();
         DataBlock entered;
         if (!useCache) {
             entered = run.readData(parent, number, readAhead, true);
-        } else if (target != null) {
+        } else if (isSearch) {
             entered = run.dataForSearch(parent, number, false, fillsCache(run), readAhead);
         } else {
             entered = run.data(parent, number, fillsCache(run), readAhead);

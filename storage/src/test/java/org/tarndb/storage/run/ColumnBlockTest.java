@@ -274,6 +274,17 @@ class ColumnBlockTest {
     }
 
     @Test
+    void cachesTheLastBlockAsRowsAfterManyReadsOfItsLastRow() {
+        Run run = write(events(0, 20), EVENTS).get(0);
+        for (int i = 0; i < 100; i++) {
+            RunCursor cursor = new RunCursor(List.of(run), KeyRange.all(), true, true, Run.TOMBSTONE);
+            assertTrue(cursor.next());
+            assertArrayEquals(event(19), cursor.value());
+        }
+        assertTrue(run.dataForSearch(run.index(run.root(), 0, true), 0, true, true, null) instanceof Block);
+    }
+
+    @Test
     void reportsDamageAndSalvagesTheOtherBlocks() {
         NavigableMap<byte[], byte[]> model = events(0, 1500);
         Run run = write(model, EVENTS).get(0);
