@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
@@ -62,6 +63,7 @@ import org.tarndb.txn.status.TransactionStatus;
 /** Tests each rule of docs/internals/replication.md on a simulated log. */
 class ReplicationTest {
     private static final ObjectName BLOBS = new ObjectName("public", "blobs");
+    private static final String TEMPORARY_SCHEMA = "pg_temp_1";
     private static final int MEGABYTE = 1 << 20;
 
     private final SimulatedCluster cluster = new SimulatedCluster(JobOptions.DEFAULT);
@@ -307,6 +309,44 @@ class ReplicationTest {
         first.stepDown();
         first.replica().promote(1);
         assertEquals(ErrorCode.READ_ONLY_TRANSACTION, first.insert(1, 1).error());
+    }
+
+    @Test
+    void leadsOnlyAfterDroppingTransientObjects() {
+        createTemporarySchema();
+        Database database = second.db.database;
+        List<Boolean> leading = new ArrayList<>();
+        second.afterQueued = () -> leading.add(
+                database.isLeader() || database.writeError() == null || second.replica().leaderTerm() >= 0);
+        cluster.elect(1);
+        assertEquals(List.of(false, false), leading); // The leader's ID, and the removal.
+        assertFalse(database.runtime.pipeline.tip().catalog().schemas().contains(TEMPORARY_SCHEMA));
+        cluster.write((db, transaction) -> db.insert(transaction, 1, 1L));
+        cluster.assertRows(Map.of(1L, 1L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void failedPromotionLeavesFollower(int failingRecord) {
+        createTemporarySchema();
+        AtomicInteger records = new AtomicInteger();
+        second.afterQueued = () -> {
+            if (records.incrementAndGet() == failingRecord) {
+                throw TarnException.internal("injected");
+            }
+        };
+        assertThrows(Throwable.class, () -> cluster.elect(1));
+        assertEquals(ErrorCode.READ_ONLY_TRANSACTION, second.insert(1, 1).error());
+        assertNull(second.replica().nextEntry());
+        cluster.elect(2);
+        cluster.assertRows(Map.of());
+        assertFalse(second.db.database.confirmed().catalog().schemas().contains(TEMPORARY_SCHEMA));
+    }
+
+    private void createTemporarySchema() {
+        first.db.database.runtime.pipeline.prepare(
+                Changes.ofCatalog(new CatalogChange.CreateSchema(TEMPORARY_SCHEMA, 1_000_000)), Durability.DEFAULT, null);
+        cluster.replicate();
     }
 
     @Test

@@ -162,6 +162,10 @@ final class SimulatedCluster implements AutoCloseable {
         final String name;
         final SimulatedFileSystem files;
         final TestDatabase db;
+
+        /** Runs under the commit latch, once a record is in the send queue. */
+        Runnable afterQueued = () -> {};
+
         private final Actor applier;
         private Supplier<byte[]> report = () -> new byte[0];
         private @Nullable Replica replica;
@@ -258,7 +262,9 @@ final class SimulatedCluster implements AutoCloseable {
         }
 
         @Override
-        public void onQueued() {}
+        public void onQueued() {
+            afterQueued.run();
+        }
 
         @Override
         public void onCheckpoint(LogPosition position) {}

@@ -53,6 +53,9 @@ public final class CommitPipeline implements Journal.Listener {
     /** Guarded by the latch, except for its volatile fields. */
     private final CommitOrder order;
 
+    /** Whether the holder of the latch is preparing the first commits of a new leader. Guarded by the latch. */
+    private boolean promoting;
+
     /**
      * Creates a pipeline that continues from a confirmed state and takes ownership of its outcomes.
      *
@@ -193,7 +196,7 @@ public final class CommitPipeline implements Journal.Listener {
     public PendingCommit prepare(Preparation preparation, @Nullable ActiveTransaction transaction) {
         latch.lock();
         try {
-            throwIfPresent(preparation.isLocal() ? order.failure() : order.writeError());
+            throwIfPresent(preparation.isLocal() || promoting ? order.failure() : order.writeError());
             if (transaction != null) {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
@@ -337,13 +340,22 @@ public final class CommitPipeline implements Journal.Listener {
         underLatch(() -> order.setLimit(limit));
     }
 
-    /** Starts accepting commits. The caller must have applied all committed records. */
-    public void promote(long epoch) {
+    /**
+     * Starts accepting commits. The caller must have applied all committed records.
+     *
+     * @param firstCommits prepares commits while the node still counts as a follower, so that every thread that finds it
+     *     leading also finds them in the tip. If this throws, the caller must step down within its hold of the latch.
+     */
+    public void promote(long epoch, Runnable firstCommits) {
         underLatch(() -> {
-            order.promote(epoch);
-            if (order.failure() == null) {
+            promoting = true;
+            try {
                 prepare(new TransactionsChange(TransactionId.snapshotAtStart(epoch)), null);
+                firstCommits.run();
+            } finally {
+                promoting = false;
             }
+            order.promote(epoch);
             roleListeners.forEach(Runnable::run);
         });
     }

@@ -315,10 +315,6 @@ final class JobWorker implements Runnable {
             job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
-        if (hasEarlierParts()) {
-            job.pacer().idle(JobWait.Reason.RETRY, POLL_NANOS);
-            return false;
-        }
         StatementJob attempt = new StatementJob(context, job, definition);
         try {
             runner.accept(attempt);
@@ -343,16 +339,6 @@ final class JobWorker implements Runnable {
             }
             return false;
         }
-    }
-
-    /**
-     * Returns whether the provisional jobs of an earlier attempt would reject the next one. A node already counts as the
-     * leader while its promotion drops them.
-     */
-    private boolean hasEarlierParts() {
-        return pipeline.tip().catalog().tablesWithJobs().stream()
-                .flatMap(table -> table.jobs().stream())
-                .anyMatch(part -> part.parentId() == job.id());
     }
 
     /** Drops the shadow tables of a job that has left the catalog. */

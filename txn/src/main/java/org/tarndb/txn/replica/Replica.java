@@ -122,7 +122,7 @@ public final class Replica {
     /** Returns the term in which this node accepts writes, or -1. */
     public long leaderTerm() {
         SendQueue queue = journal.queue();
-        return queue == null ? -1 : queue.term();
+        return queue == null || !pipeline.isLeader() ? -1 : queue.term();
     }
 
     /** Throws READ_ONLY_TRANSACTION, naming the leader, unless this node accepts writes. */
@@ -351,7 +351,10 @@ public final class Replica {
         return commits;
     }
 
-    /** Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it. */
+    /**
+     * Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it. After
+     * an error, the node remains a follower.
+     */
     public void promote(long term) {
         promotionLock.lock();
         try {
@@ -366,19 +369,25 @@ public final class Replica {
                 if (term > spentTerm && term == position.term()) {
                     spentTerm = term;
                     journal.setQueue(new SendQueue(position, csn(), encryption));
-                    pipeline.promote(position.epoch());
-                    CatalogChange first = ClusterLineage.promotion(
-                            pipeline.tip(),
-                            position.epoch(),
-                            context.env.entropy().nextLong());
-                    pipeline.prepare(Changes.ofCatalog(first), Durability.DEFAULT, null);
-                    TransientObjects.dropAll(pipeline);
-                    context.migrations.failInterrupted();
+                    try {
+                        pipeline.promote(position.epoch(), () -> takeOver(position.epoch()));
+                    } catch (RuntimeException | Error e) {
+                        stepDown(term);
+                        throw e;
+                    }
                 }
             });
         } finally {
             promotionLock.unlock();
         }
+    }
+
+    /** Prepares the commits that must precede all work of a new leader. */
+    private void takeOver(long epoch) {
+        CatalogChange first = ClusterLineage.promotion(pipeline.tip(), epoch, context.env.entropy().nextLong());
+        pipeline.prepare(Changes.ofCatalog(first), Durability.DEFAULT, null);
+        TransientObjects.dropAll(pipeline);
+        context.migrations.failInterrupted();
     }
 
     /** Ends this node's leadership of a term and of all earlier terms. May run concurrently with {@link #apply}. */

@@ -1,6 +1,6 @@
 package org.tarndb.txn.schema;
 
-/** The policy for DDL that reads all rows of a table: the values of the setting {@code online_ddl}. */
+/** The policy for DDL that reads all rows of a table, which the setting {@code online_ddl} selects. */
 public enum OnlineDdl {
     /** The statement blocks the table's writers while it reads the rows. */
     OFF,
