@@ -544,7 +544,7 @@ const scenarios = {
     const edited = (await script('migration')).replace(/COMMIT;\s*$/, "CREATE TABLE edited (); COMMIT;");
     await migrate(edited, 'Run migration', /^committed/);
     assert.equal(await names(), 'one later');
-    await see('.step small', 'set it back to require');
+    await see('.step small', 'keeps online_ddl = enforce');
     await sql('TABLE edited');
     await see('.migration:first-child', /^committed.*CREATE TABLE edited/s);
     assert.doesNotMatch((await texts('.migration summary'))[0], /online_ddl/);

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.console.MigrationScript.Kind;
 import org.tarndb.console.MigrationScript.Step;
@@ -26,7 +25,6 @@ import org.tarndb.storage.error.ErrorCode;
 final class MigrationRun {
     private static final int MAX_NOTICES = 1_000;
     private static final int MAX_NOTICE_CHARS = 1_000;
-    private static final Pattern MAY_SET_MODE = Pattern.compile("(?i)online_ddl|^(reset|discard|call|do|select)\\b");
 
     private enum Status {
         WAITING,
@@ -90,12 +88,8 @@ final class MigrationRun {
         return "console " + step.fingerprint() + " " + name + "-" + step.transaction();
     }
 
-    /**
-     * Runs the statements until the first error. If the session starts with {@code online_ddl = require}, a change to it
-     * ends with its statement. The caller must then close the connection, and call {@link #end}.
-     */
+    /** Runs the statements until the first error. The caller must then close the connection, and call {@link #end}. */
     void execute(Statement statement) {
-        boolean required = false;
         for (int i = 0; i < steps.size(); i++) {
             Step step = script.steps().get(i);
             try {
@@ -105,20 +99,10 @@ final class MigrationRun {
                 if (i == 0 || step.transaction() != script.steps().get(i - 1).transaction()) {
                     statement.execute("SET application_name = '" + historyName(step) + "'");
                 }
-                if (i == 0) {
-                    required = requiresOnline(statement);
-                }
                 if (script.implicit() && !inTransaction(statement)) {
                     statement.execute("BEGIN");
                 }
                 execute(step, steps.get(i), statement);
-                if (required && MAY_SET_MODE.matcher(step.text()).find() && !requiresOnline(statement)) {
-                    statement.execute("SET online_ddl = require");
-                    addNotices(
-                            steps.get(i),
-                            new SQLWarning(
-                                    "This statement has changed online_ddl. The console has set it back to require."));
-                }
             } catch (SQLException e) {
                 synchronized (this) {
                     steps.get(i).error = e;
@@ -208,12 +192,6 @@ final class MigrationRun {
 
     private static boolean inTransaction(Statement statement) throws SQLException {
         return statement.getConnection().unwrap(TransactionProbe.class).inTransaction();
-    }
-
-    private static boolean requiresOnline(Statement statement) throws SQLException {
-        try (ResultSet mode = statement.executeQuery("SHOW online_ddl")) {
-            return mode.next() && "require".equals(mode.getString(1));
-        }
     }
 
     /** Returns the history names of the transactions that are committed (true), or that may be or become so (false). */

@@ -7,9 +7,9 @@ export const EXPLAIN = 'EXPLAIN (ANALYZE false) ';
 /**
  * Explains the statements in a transaction that is never committed. Those that only change the catalog and defer their
  * locks are also executed, so that later statements can refer to new tables and columns. Sets the method and the note
- * of each step, and then reports the step. Under the mode "require", the script cannot change online_ddl, as in a run.
+ * of each step, and then reports the step.
  */
-export async function check({ steps, implicit }, mode, session, isCanceled, report) {
+export async function check({ steps, implicit }, session, isCanceled, report) {
   const isOnline = step => step.kind === 'online' || step.kind === 'nowait';
   const autoCommit = steps.every(step => isOnline(step) || step.kind === 'set');
   const readOnly = (await session.run('SHOW transaction_read_only')).rows[0][0] === 'on'; // Also on a follower.
@@ -44,7 +44,6 @@ export async function check({ steps, implicit }, mode, session, isCanceled, repo
           if (!error.state) throw error;
           skipped = true;
         });
-        if (affectsPlans && mode === 'require') await session.run('SET online_ddl = require');
       } else {
         skipped ||= !/^(begin|start|insert|update|delete)\b/i.test(step.text);
       }

@@ -62,11 +62,11 @@ async function prepare(session, failure, action) {
 
 /** Checks the editor's script, and optionally runs it. Every migration and every undo starts here. */
 function start(runs, repeats = false) {
-  const session = new Session(
-    `SET application_name = '${CHECK_NAME}'; SET online_ddl = require; SET online_dml = on; SET lock_timeout = '1s'`);
+  const [checkMode, mode] = byId('allow-blocking').checked ? ['require', 'prefer'] : ['enforce', 'enforce'];
+  const session = new Session(`SET application_name = '${CHECK_NAME}'; SET online_ddl = ${checkMode};
+    SET online_dml = on; SET lock_timeout = '1s'`);
   return prepare(session, runs ? 'not run' : 'not checked', async () => {
     const script = editor.getValue();
-    const mode = byId('allow-blocking').checked ? 'prefer' : 'require';
     clearError(editor);
     list(undefined);
     verdict('checking…');
@@ -75,7 +75,7 @@ function start(runs, repeats = false) {
     list(plan);
     verdict('checking…');
     let checked = 0;
-    await session.use(() => check(plan, mode, session, () => preparing.canceled, step => {
+    await session.use(() => check(plan, session, () => preparing.canceled, step => {
       if (step.objection) markError(editor, step.objection, step, EXPLAIN);
       showStep(step, checked++);
     }));

@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the server reports the true outcome of each statement, and repeats nothing. */
 class MigrationRunTest extends ConsoleFixture {
@@ -134,30 +137,54 @@ class MigrationRunTest extends ConsoleFixture {
         assertEquals(List.of("committed"), call("applied", "", "").findValuesAsText("outcome"));
     }
 
+    /** In these scripts, ! is a change that blocks writers, and ? is an update that does. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            require | SET LOCAL online_ddl = prefer                 | 0A000
-            require | RESET ALL                                     | 0A000
-            require | SELECT set_config('online_ddl', 'off', false) | 0A000
-            require | SELECT allow_blocking()                       | 0A000
-            require | CALL prepare_migration()                      | 0A000
-            require | DO 'BEGIN CALL prepare_migration(); END'      | 0A000
-            prefer  | SET online_ddl = off                          | ""
-            """)
-    void scriptCannotAllowBlockingStatements(String mode, String setting, String state) throws Exception {
+    @ValueSource(
+            strings = {
+                "SET LOCAL online_ddl = prefer; !",
+                "RESET ALL; ?",
+                "DISCARD ALL; BEGIN; !; COMMIT",
+                "SET online_dml = off; ?",
+                "BEGIN; SET online_ddl = off; ROLLBACK; BEGIN; !; COMMIT",
+                "DO $$BEGIN SET online_ddl = off; !; END$$",
+                "DO $$BEGIN SET LOCAL online_dml = off; ?; END$$",
+                "DO $$BEGIN PERFORM set_config('online_' || 'ddl', 'off', true); EXECUTE '!'; END$$",
+                "DO $$BEGIN COMMIT; SET online_ddl = off; !; END$$; BEGIN; COMMIT",
+                "CREATE PROCEDURE p() LANGUAGE sql SET online_ddl = off AS '!'; CALL p()",
+                "CREATE FUNCTION f() RETURNS int LANGUAGE sql SET online_ddl = off AS '!; SELECT 1'; VALUES (f())",
+                "LOCK TABLE t IN SHARE MODE",
+                "DO $$BEGIN EXECUTE 'LOCK t'; END$$",
+                "CREATE VIEW v AS TABLE t; LOCK v"
+            })
+    void scriptCannotBlockWriters(String script) throws Exception {
+        JsonNode steps = migrateEnforced(script.replace("!", "ALTER TABLE t ADD n int; ?")
+                .replace("?", "UPDATE t SET id = id + (SELECT max(id) FROM t)"));
+        assertTrue(steps.toString().contains("statement would block writers"), steps::toString);
+    }
+
+    @Test
+    void runsScriptThatBlocksNobody() throws Exception {
+        JsonNode steps = migrateEnforced("""
+                SET LOCAL online_ddl = prefer; SET online_ddl = require; SET online_dml = on;
+                LOCK t IN ROW EXCLUSIVE MODE; CREATE TABLE u (); LOCK u; ALTER TABLE t ADD n int; UPDATE t SET n = id""");
+        assertEquals(Set.of("committed"), Set.copyOf(steps.findValuesAsText("status")));
+        assertEquals(List.of(1, 0, 0), Stream.of(0, 1, 2).map(i -> steps.get(i).get("notices").size()).toList());
+    }
+
+    @Test
+    void runsJobIfBlockingIsForbidden() throws Exception {
+        sql("ALTER TABLE t ADD n int");
+        assertEquals(List.of("committed"), migrateEnforced("UPDATE t SET n = 1 ONLINE").findValuesAsText("status"));
+        assertEquals("5000", sql("SELECT sum(n) FROM t"));
+    }
+
+    private JsonNode migrateEnforced(String script) throws Exception {
         sql("INSERT INTO t SELECT generate_series(2, 5000)"); // A small table never counts as blocked.
-        sql("CREATE FUNCTION allow_blocking() RETURNS text RETURN set_config('online_ddl', 'off', false)");
-        sql("CREATE PROCEDURE prepare_migration() LANGUAGE sql AS 'SET online_ddl = off'");
         String session = open();
-        run(session, "SET online_ddl = " + mode + "; SET online_dml = on");
-        call(
-                "migrate",
-                session,
-                setting + "; SET online_dml = on; ALTER TABLE t ADD n int; UPDATE t SET n = (SELECT max(id) FROM t)");
+        run(session, "SET online_ddl = enforce; SET online_dml = on");
+        call("migrate", session, script);
         awaitStatuses(session);
-        JsonNode steps = call("progress", session, "").get("steps");
-        assertEquals(state, state(steps.get(3)));
-        assertEquals(state.isEmpty() ? 0 : 1, steps.at("/0/notices").size());
+        return call("progress", session, "").get("steps");
     }
 
     @Test

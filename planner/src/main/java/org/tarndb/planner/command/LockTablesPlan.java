@@ -25,6 +25,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.lock.LockMode;
 
@@ -44,15 +45,27 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
                         relation,
                         session.authorizer(),
                         node.only().contains(name),
-                        object -> session.lock(object.id(), mode(), node.nowait()));
+                        object -> lock(session, object));
             } while (resolve(session, name).id() != relation.id());
         }
         return null;
     }
 
+    private void lock(SessionControl session, SchemaObject object) {
+        if (session.enforcesOnlineDdl() && mode().excludesWriters() && isShared(session, object)) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "statement would block writers")
+                    .withDetail("It locks " + object.describe() + ", and online_ddl is enforce.");
+        }
+        session.lock(object.id(), mode(), node.nowait());
+    }
+
+    private static boolean isShared(SessionControl session, SchemaObject object) {
+        return session.database().confirmedVersion().catalog().object(object.id()) != null
+                && !object.name().isTemporary();
+    }
+
     /** Returns the lines of EXPLAIN output that follow the command's name. Takes no locks. */
     List<String> explain(SessionControl session) {
-        Catalog committed = session.database().confirmedVersion().catalog();
         Set<String> locks = new LinkedHashSet<>();
         for (QualifiedName name : node.tables()) {
             visit(
@@ -61,8 +74,7 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
                     session.authorizer(),
                     node.only().contains(name),
                     object -> {
-                        if (committed.object(object.id()) != null
-                                && !object.name().isTemporary()) {
+                        if (isShared(session, object)) {
                             locks.add("  Lock: " + mode() + " on " + object.describe());
                         }
                     });

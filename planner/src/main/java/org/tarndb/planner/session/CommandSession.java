@@ -302,6 +302,11 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
+    public boolean enforcesOnlineDdl() {
+        return session.settings().enforcesOnlineDdl();
+    }
+
+    @Override
     public Set<Long> blockedTableIds() {
         return session.transaction().relationLocks().blockedTableIds();
     }

@@ -82,6 +82,20 @@ public final class SessionSettings {
         LOCAL
     }
 
+    /** The values of {@code online_ddl}. ENFORCE is a form of REQUIRE that no assignment can end. */
+    private enum OnlineDdlSetting {
+        OFF(OnlineDdl.OFF),
+        PREFER(OnlineDdl.PREFER),
+        REQUIRE(OnlineDdl.REQUIRE),
+        ENFORCE(OnlineDdl.REQUIRE);
+
+        final OnlineDdl mode;
+
+        OnlineDdlSetting(OnlineDdl mode) {
+            this.mode = mode;
+        }
+    }
+
     /** The parameters that {@link #value} and {@link #apply} implement, with the text that restores each default. */
     private static final Map<String, String> BUILT_IN = Map.ofEntries(
             Map.entry("search_path", DEFAULT_SEARCH_PATH),
@@ -173,7 +187,7 @@ public final class SessionSettings {
     private long timeoutNanos;
     private long slowStatementNanos = -1;
     private String textSearchConfig = DEFAULT_TEXT_SEARCH_CONFIG;
-    private OnlineDdl onlineDdl = OnlineDdl.OFF;
+    private OnlineDdlSetting onlineDdl = OnlineDdlSetting.OFF;
     private boolean onlineDml;
     private Variables.Conflict variableConflict = Variables.Conflict.ERROR;
     private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
@@ -293,7 +307,7 @@ public final class SessionSettings {
             case "statement_timeout" -> timeoutNanos = parseDuration(name, text);
             case LOG_MIN_DURATION -> setSlowStatementThreshold(text);
             case "work_mem" -> memory.setOperatorLimitBytes(parseSize(name, text));
-            case "online_ddl" -> onlineDdl = parse(name, text, OnlineDdl.values());
+            case "online_ddl" -> onlineDdl = parse(name, text, OnlineDdlSetting.values());
             case "online_dml" -> onlineDml = parseBoolean(name, text);
             case "session_replication_role" -> setReplicationRole(text);
             case Configuration.SETTING -> setTextSearchConfig(text);
@@ -449,7 +463,11 @@ public final class SessionSettings {
     }
 
     public OnlineDdl onlineDdl() {
-        return onlineDdl;
+        return onlineDdl.mode;
+    }
+
+    public boolean enforcesOnlineDdl() {
+        return onlineDdl == OnlineDdlSetting.ENFORCE;
     }
 
     public boolean onlineDml() {
@@ -555,6 +573,9 @@ public final class SessionSettings {
     void assign(String name, @Nullable String value) {
         Utf8.requireValid(value);
         hidden.remove(name);
+        if (enforcesOnlineDdl() && isEnforced(name, value)) {
+            return;
+        }
         if (value == null) {
             if (name.equals("role") && defaultRole != null) {
                 identity.restore(name, defaultRole);
@@ -569,6 +590,22 @@ public final class SessionSettings {
             apply(name, name.equals(APPLICATION_NAME) ? cleanName(value) : value);
             assigned.add(name);
         }
+    }
+
+    /**
+     * Returns whether {@code online_ddl = enforce} overrides an assignment, and warns if that would have allowed blocking.
+     * An error would reject scripts that ask for {@code prefer} but never need it, such as most undos.
+     */
+    private boolean isEnforced(String name, @Nullable String value) {
+        boolean isMode = name.equals("online_ddl");
+        if (!isMode && !(name.equals("online_dml") && onlineDml)) {
+            return false;
+        }
+        String text = value == null ? defaultOf(name) : value;
+        if (isMode ? parse(name, text, OnlineDdlSetting.values()).mode != OnlineDdl.REQUIRE : !parseBoolean(name, text)) {
+            info.services().warn("this session keeps " + name + " = " + value(name));
+        }
+        return true;
     }
 
     /** Truncates a name like an identifier, and then escapes the bytes that are not printable ASCII. */

@@ -112,6 +112,9 @@ public interface SessionControl {
 
     OnlineDdl onlineDdl();
 
+    /** Returns whether {@code online_ddl} is {@code enforce}. */
+    boolean enforcesOnlineDdl();
+
     /** Returns the IDs of the committed tables whose writers wait for the open transaction. */
     Set<Long> blockedTableIds();
 
