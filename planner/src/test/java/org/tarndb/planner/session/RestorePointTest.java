@@ -10,7 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.Signal;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
@@ -49,6 +55,7 @@ class RestorePointTest {
     private DeterministicScheduler scheduler = new DeterministicScheduler(1);
     private SimulatedFileSystem files = new SimulatedFileSystem();
     private DatabaseOptions options = DatabaseOptions.defaults();
+    private UnaryOperator<FileSystem> fileFilter = UnaryOperator.identity();
     private SqlEngine engine;
     private Client client;
     private int actors;
@@ -86,7 +93,7 @@ class RestorePointTest {
     }
 
     private Env env() {
-        return new Env(files, scheduler, scheduler, scheduler, new Random(actors)::nextLong);
+        return new Env(fileFilter.apply(files), scheduler, scheduler, scheduler, new Random(actors)::nextLong);
     }
 
     private void open(Path directory) {
@@ -275,6 +282,39 @@ class RestorePointTest {
         run("SET online_ddl = prefer", "DROP TABLE t", "DROP TABLE u", "SET SESSION AUTHORIZATION other");
         run(drops.split(";", 0));
         check(kept, "SELECT id" + VIEW + " WHERE restore_point_until IS NOT NULL");
+    }
+
+    @Test
+    void batchesShareDumpThatOutlastsTheirRestorePoints() {
+        options = options.withStorage(options.storage().withMemtableBytes(64 << 20));
+        AtomicReference<Signal> resume = new AtomicReference<>();
+        fileFilter = target -> (FileSystem) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {FileSystem.class}, (proxy, method, args) -> {
+                    if (resume.get() != null && method.getName().equals("open") && args[0].toString().endsWith(".run")) {
+                        scheduler.awaitUninterruptibly(resume.get());
+                    }
+                    return method.invoke(target, args);
+                });
+        open(DIRECTORY);
+        run(TABLE + " WITH (engine = 'lsm')", "INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 3000) i");
+        long written = files.bytesWritten();
+        run("CHECKPOINT");
+        long tableBytes = files.bytesWritten() - written;
+        run("UPDATE t SET v = -v", "SET online_ddl = prefer", "SET online_dml = on");
+        String[] batches = Collections.nCopies(10, "UPDATE t SET v = v + 1 WHERE id = 1").toArray(String[]::new);
+        run(batches);
+
+        resume.set(new Signal());
+        Call<?> checkpoint = start(() -> new Client(engine).run("CHECKPOINT"));
+        run(batches);
+        assertTrue(checkpoint.isBlocked());
+        written = files.bytesWritten();
+        perform(() -> resume.get().set());
+        checkpoint.result();
+        long copies = (files.bytesWritten() - written) / tableBytes;
+        assertTrue(copies < 7, copies + " copies for 21 versions");
+        cutPower(1);
+        check("[[9]]", "SELECT v" + asOf("t", "before", 11) + " WHERE id = 1");
     }
 
     @ParameterizedTest

@@ -239,7 +239,7 @@ public final class StoreMaintenance implements AutoCloseable {
         for (int i = confirmed.size() - 1; i >= 0; i--) { // Newest first
             NamedStore named = confirmed.get(i);
             if (named.isRetained() && named.store().heapBytes() > inlineBytes) {
-                Dumped newer = isOfBatch(named) ? dumped.get(named.origin()) : null;
+                Dumped newer = isOfBatch(version, named) ? dumped.get(named.origin()) : null;
                 dumped.put(named.origin(), dumpRetained(named, newer, inlineBytes, pacer));
             }
         }
@@ -253,11 +253,14 @@ public final class StoreMaintenance implements AutoCloseable {
         stores.directory().onDump(bytesBefore - memtableBytes(confirmed));
     }
 
-    /** Only a batch may share a later dump. That has later rows, so purging a later restore point must release it. */
-    private boolean isOfBatch(NamedStore retained) {
+    /**
+     * Only a batch may share a later dump. That has later rows, so purging a later restore point must release it.
+     *
+     * @param version the version being dumped, because a running loop releases its restore points during the dump
+     */
+    private static boolean isOfBatch(DatabaseVersion version, NamedStore retained) {
         long id = retained.table().id();
-        return openVersions.get().stream()
-                .flatMap(version -> version.catalog().restorePoints().stream())
+        return version.catalog().restorePoints().stream()
                 .filter(point -> point.loss() == RestorePoint.Loss.FEW_ROWS)
                 .flatMap(point -> point.tables().stream())
                 .anyMatch(table -> table.beforeId() == id || table.afterId() == id);
