@@ -316,8 +316,9 @@ class ReplicationTest {
         createTemporarySchema();
         Database database = second.db.database;
         List<Boolean> leading = new ArrayList<>();
-        second.afterQueued = () -> leading.add(
-                database.isLeader() || database.writeError() == null || second.replica().leaderTerm() >= 0);
+        second.afterQueued = () -> leading.add(database.isLeader()
+                || database.writeError() == null
+                || second.replica().leaderTerm() >= 0);
         cluster.elect(1);
         assertEquals(List.of(false, false), leading); // The leader's ID, and the removal.
         assertFalse(database.runtime.pipeline.tip().catalog().schemas().contains(TEMPORARY_SCHEMA));
@@ -345,7 +346,9 @@ class ReplicationTest {
 
     private void createTemporarySchema() {
         first.db.database.runtime.pipeline.prepare(
-                Changes.ofCatalog(new CatalogChange.CreateSchema(TEMPORARY_SCHEMA, 1_000_000)), Durability.DEFAULT, null);
+                Changes.ofCatalog(new CatalogChange.CreateSchema(TEMPORARY_SCHEMA, 1_000_000)),
+                Durability.DEFAULT,
+                null);
         cluster.replicate();
     }
 

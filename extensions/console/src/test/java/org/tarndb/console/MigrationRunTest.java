@@ -168,13 +168,17 @@ class MigrationRunTest extends ConsoleFixture {
                 SET LOCAL online_ddl = prefer; SET online_ddl = require; SET online_dml = on;
                 LOCK t IN ROW EXCLUSIVE MODE; CREATE TABLE u (); LOCK u; ALTER TABLE t ADD n int; UPDATE t SET n = id""");
         assertEquals(Set.of("committed"), Set.copyOf(steps.findValuesAsText("status")));
-        assertEquals(List.of(1, 0, 0), Stream.of(0, 1, 2).map(i -> steps.get(i).get("notices").size()).toList());
+        assertEquals(
+                List.of(1, 0, 0),
+                Stream.of(0, 1, 2).map(i -> steps.get(i).get("notices").size()).toList());
     }
 
     @Test
     void runsJobIfBlockingIsForbidden() throws Exception {
         sql("ALTER TABLE t ADD n int");
-        assertEquals(List.of("committed"), migrateEnforced("UPDATE t SET n = 1 ONLINE").findValuesAsText("status"));
+        assertEquals(
+                List.of("committed"),
+                migrateEnforced("UPDATE t SET n = 1 ONLINE").findValuesAsText("status"));
         assertEquals("5000", sql("SELECT sum(n) FROM t"));
     }
 

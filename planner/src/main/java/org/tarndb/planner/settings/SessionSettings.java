@@ -602,7 +602,9 @@ public final class SessionSettings {
             return false;
         }
         String text = value == null ? defaultOf(name) : value;
-        if (isMode ? parse(name, text, OnlineDdlSetting.values()).mode != OnlineDdl.REQUIRE : !parseBoolean(name, text)) {
+        if (isMode
+                ? parse(name, text, OnlineDdlSetting.values()).mode != OnlineDdl.REQUIRE
+                : !parseBoolean(name, text)) {
             info.services().warn("this session keeps " + name + " = " + value(name));
         }
         return true;

@@ -6,21 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.lang.reflect.Proxy;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
-import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.env.Signal;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +30,8 @@ import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
@@ -290,18 +290,23 @@ class RestorePointTest {
         AtomicReference<Signal> resume = new AtomicReference<>();
         fileFilter = target -> (FileSystem) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {FileSystem.class}, (proxy, method, args) -> {
-                    if (resume.get() != null && method.getName().equals("open") && args[0].toString().endsWith(".run")) {
+                    if (resume.get() != null
+                            && method.getName().equals("open")
+                            && args[0].toString().endsWith(".run")) {
                         scheduler.awaitUninterruptibly(resume.get());
                     }
                     return method.invoke(target, args);
                 });
         open(DIRECTORY);
-        run(TABLE + " WITH (engine = 'lsm')", "INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 3000) i");
+        run(
+                TABLE + " WITH (engine = 'lsm')",
+                "INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 3000) i");
         long written = files.bytesWritten();
         run("CHECKPOINT");
         long tableBytes = files.bytesWritten() - written;
         run("UPDATE t SET v = -v", "SET online_ddl = prefer", "SET online_dml = on");
-        String[] batches = Collections.nCopies(10, "UPDATE t SET v = v + 1 WHERE id = 1").toArray(String[]::new);
+        String[] batches =
+                Collections.nCopies(10, "UPDATE t SET v = v + 1 WHERE id = 1").toArray(String[]::new);
         run(batches);
 
         resume.set(new Signal());

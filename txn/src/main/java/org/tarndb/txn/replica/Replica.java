@@ -384,7 +384,8 @@ public final class Replica {
 
     /** Prepares the commits that must precede all work of a new leader. */
     private void takeOver(long epoch) {
-        CatalogChange first = ClusterLineage.promotion(pipeline.tip(), epoch, context.env.entropy().nextLong());
+        CatalogChange first = ClusterLineage.promotion(
+                pipeline.tip(), epoch, context.env.entropy().nextLong());
         pipeline.prepare(Changes.ofCatalog(first), Durability.DEFAULT, null);
         TransientObjects.dropAll(pipeline);
         context.migrations.failInterrupted();
