@@ -348,14 +348,8 @@ public final class Run {
      * @throws TarnException FILE_CORRUPTED, with the file and offset
      */
     public void verify(@Nullable KeyCodec indexKey, Runnable cancellationCheck) {
-        byte[] header = FileSection.encode(HEADER, NO_VALUE);
         Block root = readRoot();
-        byte[] stored = directory.read(file, 0, header.length);
-        boolean isCurrent = Arrays.equals(stored, header);
-        require(
-                isCurrent || Arrays.equals(stored, FileSection.encode(FORMER_HEADER, NO_VALUE)),
-                0,
-                "invalid run header");
+        boolean isCurrent = verifyHeader();
         long count = 0;
         byte[] last = null;
         for (int partition = 0; partition < root.size; partition++) {
@@ -390,6 +384,45 @@ public final class Run {
         } finally {
             directory.handles.close(copy);
         }
+    }
+
+    /**
+     * Checks that a file has the bytes that were written for this run, without decoding its data blocks. Each parent page
+     * has the checksums of its children, and the manifest has that of the root.
+     */
+    public void verifyChecksumsOf(Path path, Runnable cancellationCheck) {
+        RunFile copy = new RunFile(file.number, path, false);
+        try {
+            new Run(directory, copy, summary).verifyChecksums(cancellationCheck);
+        } finally {
+            directory.handles.close(copy);
+        }
+    }
+
+    private void verifyChecksums(Runnable cancellationCheck) {
+        verifyHeader();
+        ReadAhead ahead = new ReadAhead();
+        Block root = readRoot();
+        for (int partition = 0; partition < root.size; partition++) {
+            Block index = readIndex(root, partition);
+            readStored(root.handle(partition, 1), null);
+            for (int block = 0; block < index.size; block++) {
+                cancellationCheck.run();
+                readStored(index.handle(block, 0), ahead);
+            }
+        }
+    }
+
+    /** Returns whether the file has the current format. */
+    private boolean verifyHeader() {
+        byte[] header = FileSection.encode(HEADER, NO_VALUE);
+        byte[] stored = directory.read(file, 0, header.length);
+        boolean isCurrent = Arrays.equals(stored, header);
+        require(
+                isCurrent || Arrays.equals(stored, FileSection.encode(FORMER_HEADER, NO_VALUE)),
+                0,
+                "invalid run header");
+        return isCurrent;
     }
 
     /** Reports the entries of all readable blocks, and the key ranges of the others, in key order. */

@@ -148,17 +148,17 @@ final class BackupWriter {
         });
     }
 
-    /** Reads the repository's copy of one of this database's runs. */
+    /** Reads the repository's copy of a run. Its checksums suffice, because the upload has verified the structure. */
     private boolean isIntact(String key, Run run) {
         try {
             if (repository.store instanceof DirectoryStore directory) {
-                run.verifyCopy(directory.pathOf(key), job.pacer);
+                run.verifyChecksumsOf(directory.pathOf(key), job.pacer);
                 return true;
             }
             Path copy = job.temporary.reservePath();
             try {
                 repository.download(key, job.temporary.fileSystem(), copy, false);
-                run.verifyCopy(copy, job.pacer);
+                run.verifyChecksumsOf(copy, job.pacer);
                 return true;
             } finally {
                 job.temporary.delete(copy);
