@@ -96,6 +96,21 @@ class OnlineDdlTest {
     }
 
     @Test
+    void ignoredChangeDoesNotProlongEnforcement() throws SQLException {
+        String modes = "SELECT current_setting('online_ddl') || ' ' || current_setting('online_dml')";
+        try (Connection own = DriverManager.getConnection("jdbc:tarn:mem:")) {
+            for (String change : List.of("RESET ALL", "SET online_ddl = off; SET online_dml = off")) {
+                run(own, "BEGIN; SET LOCAL online_ddl = enforce; SET LOCAL online_dml = on; " + change);
+                assertEquals(List.of("enforce on"), column(own, modes));
+                run(own, "COMMIT");
+                assertEquals(List.of("off off"), column(own, modes));
+            }
+            run(own, "BEGIN; SET LOCAL online_ddl = enforce; SET online_ddl = enforce; COMMIT");
+            assertEquals(List.of("enforce off"), column(own, modes));
+        }
+    }
+
+    @Test
     void jobsUseTextStyleOfTheirStatement() throws SQLException {
         try (Connection own = DriverManager.getConnection("jdbc:tarn:mem:");
                 Statement sql = own.createStatement()) {

@@ -566,16 +566,15 @@ public final class SessionSettings {
     /** Sets a parameter regardless of the transaction. A null value restores the default. */
     public void set(String name, @Nullable String value) {
         require(name);
-        assign(name, value);
-        changes.forget(isTransactionMode(name) ? "default_" + name : name);
+        if (!isEnforced(name, value)) {
+            assign(name, value);
+            changes.forget(isTransactionMode(name) ? "default_" + name : name);
+        }
     }
 
     void assign(String name, @Nullable String value) {
         Utf8.requireValid(value);
         hidden.remove(name);
-        if (enforcesOnlineDdl() && isEnforced(name, value)) {
-            return;
-        }
         if (value == null) {
             if (name.equals("role") && defaultRole != null) {
                 identity.restore(name, defaultRole);
@@ -593,18 +592,20 @@ public final class SessionSettings {
     }
 
     /**
-     * Returns whether {@code online_ddl = enforce} overrides an assignment, and warns if that would have allowed blocking.
-     * An error would reject scripts that ask for {@code prefer} but never need it, such as most undos.
+     * Returns whether {@code online_ddl = enforce} prevents a change, and warns if that would have allowed blocking. An
+     * error would reject scripts that ask for {@code prefer} but never need it, such as most undos.
      */
-    private boolean isEnforced(String name, @Nullable String value) {
+    boolean isEnforced(String name, @Nullable String value) {
         boolean isMode = name.equals("online_ddl");
-        if (!isMode && !(name.equals("online_dml") && onlineDml)) {
+        if (!enforcesOnlineDdl() || !(isMode || (name.equals("online_dml") && onlineDml))) {
             return false;
         }
         String text = value == null ? defaultOf(name) : value;
-        if (isMode
-                ? parse(name, text, OnlineDdlSetting.values()).mode != OnlineDdl.REQUIRE
-                : !parseBoolean(name, text)) {
+        OnlineDdlSetting mode = isMode ? parse(name, text, OnlineDdlSetting.values()) : null;
+        if (isMode ? mode == OnlineDdlSetting.ENFORCE : parseBoolean(name, text)) {
+            return false;
+        }
+        if (mode != OnlineDdlSetting.REQUIRE) {
             info.services().warn("this session keeps " + name + " = " + value(name));
         }
         return true;

@@ -85,6 +85,9 @@ public final class SettingChanges {
         }
         settings.requireRoom(name, value);
         settings.require(name);
+        if (settings.isEnforced(name, value)) {
+            return;
+        }
         Saved before = settings.save(name);
         Saved role = settings.save("role");
         settings.assign(name, value);

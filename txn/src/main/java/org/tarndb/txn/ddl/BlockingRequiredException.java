@@ -16,7 +16,7 @@ public final class BlockingRequiredException extends RuntimeException {
     public static TarnException wouldBlock(String reason) {
         return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "statement would block writers while it reads rows")
                 .withDetail(reason)
-                .withHint("Change or split the migration, or accept the wait with SET LOCAL online_ddl = prefer.");
+                .withHint("Change or split the migration, or accept the wait under online_ddl = prefer.");
     }
 
     public String reason() {
