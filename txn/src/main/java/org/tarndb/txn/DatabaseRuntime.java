@@ -335,6 +335,7 @@ final class DatabaseRuntime {
                     env.files(), stored.files().directory(), state.version().catalog());
         }
         stored.checkpoints().removeLeftovers();
+        stored.files().requireLock();
         DatabaseRuntime runtime = new DatabaseRuntime(
                 stored.files().directory().toString(),
                 env,

@@ -401,7 +401,7 @@ public final class DatabaseFiles implements AutoCloseable {
         return directory;
     }
 
-    /** Throws DATABASE_IN_USE if another process has taken over the directory. */
+    /** Throws DATABASE_IN_USE if another process has taken over the directory. See {@link FileLease#requireHeld}. */
     public void requireLock() {
         lease.requireHeld();
     }

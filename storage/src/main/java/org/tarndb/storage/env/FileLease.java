@@ -3,8 +3,8 @@ package org.tarndb.storage.env;
 /** An exclusive file lock acquired with {@link FileSystem#lock}. */
 public interface FileLease extends AutoCloseable {
     /**
-     * Throws DATABASE_IN_USE if this method may have returned for a process that has taken the lock over. That suffices
-     * for reads, and costs less than {@link FileSystem#requireLock}.
+     * Checks the lock for a query, which costs less than {@link FileSystem#requireLock}. A new holder must call this
+     * method before it commits; that call waits until a former holder's calls throw DATABASE_IN_USE.
      */
     default void requireHeld() {}
 

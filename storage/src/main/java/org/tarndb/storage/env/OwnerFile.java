@@ -26,8 +26,8 @@ import org.tarndb.storage.error.TarnException;
  *
  * <p>A newcomer is rejected while the named process has the file open. It cannot see a process on another host or in
  * another PID namespace, and must assume a crash. It therefore replaces the file before it reads anything else, and an
- * owner {@linkplain #requireOwned(Path) stops writing} once the name refers to another file. The owner keeps its file open, so
- * that the inode number is not reused.
+ * owner {@linkplain #requireOwned(Path) stops writing} once the name refers to another file. The owner keeps its file
+ * open, so that the inode number is not reused.
  */
 final class OwnerFile implements AutoCloseable {
     private static final Path PROC = Path.of("/proc");
@@ -150,7 +150,7 @@ final class OwnerFile implements AutoCloseable {
         Files.deleteIfExists(path);
         long deletedNanos = System.nanoTime();
         OwnerFile owned = createNew(path, description, deletedNanos);
-        spinUntil(deletedNanos + WRITE_LEASE_NANOS);
+        spinUntil(deletedNanos + (owned == null ? READ_LEASE_NANOS : WRITE_LEASE_NANOS));
         return owned;
     }
 

@@ -378,22 +378,21 @@ public final class Run {
 
     /** Behaves like {@link #verify} for a file that should be a copy of this run's. */
     public void verifyCopy(Path path, Runnable cancellationCheck) {
-        RunFile copy = new RunFile(file.number, path, false);
-        try {
-            new Run(directory, copy, summary).verify(null, cancellationCheck);
-        } finally {
-            directory.handles.close(copy);
-        }
+        withCopy(path, copy -> copy.verify(null, cancellationCheck));
     }
 
     /**
-     * Checks that a file has the bytes that were written for this run, without decoding its data blocks. Each parent page
-     * has the checksums of its children, and the manifest has that of the root.
+     * Checks that a file has the bytes that were written for this run, without decoding its data blocks. Each parent
+     * page has the checksums of its children, and the manifest has that of the root.
      */
     public void verifyChecksumsOf(Path path, Runnable cancellationCheck) {
+        withCopy(path, copy -> copy.verifyChecksums(cancellationCheck));
+    }
+
+    private void withCopy(Path path, Consumer<Run> action) {
         RunFile copy = new RunFile(file.number, path, false);
         try {
-            new Run(directory, copy, summary).verifyChecksums(cancellationCheck);
+            action.accept(new Run(directory, copy, summary));
         } finally {
             directory.handles.close(copy);
         }

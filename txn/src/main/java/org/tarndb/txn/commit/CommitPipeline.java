@@ -343,8 +343,8 @@ public final class CommitPipeline implements Journal.Listener {
     /**
      * Starts accepting commits. The caller must have applied all committed records.
      *
-     * @param firstCommits prepares commits while the node still counts as a follower, so that every thread that finds it
-     *     leading also finds them in the tip. If this throws, the caller must step down within its hold of the latch.
+     * @param firstCommits prepares commits while the node still counts as a follower, so that every thread that finds
+     *     it leading also finds them in the tip. If this throws, the caller must step down within its hold of the latch.
      */
     public void promote(long epoch, Runnable firstCommits) {
         underLatch(() -> {

@@ -352,8 +352,8 @@ public final class Replica {
     }
 
     /**
-     * Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it. After
-     * an error, the node remains a follower.
+     * Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it.
+     * After an error, the node remains a follower.
      */
     public void promote(long term) {
         promotionLock.lock();
