@@ -162,7 +162,6 @@ class UndoScriptTest {
             UPDATE t SET a = 'x', b = 0, c = 0 | UPDATE t SET id = 3 - id WHERE id < 3 | 55000 | (2) -> (id)=(1)
             UPDATE t SET c = 0 | INSERT INTO t VALUES (2, 'n') ON CONFLICT (id) DO UPDATE SET id = 0, b = 0 | 55000 | (0)
             UPDATE t SET c = 0 | UPDATE t SET id = -id, b = 0 | 55000 | (-10).
-            UPDATE t SET c = 0 WHERE id = 2 | DELETE FROM t WHERE id = 2; UPDATE t SET id = 2, c = 0 WHERE id = 1 | 55000 | (2)
             UPDATE t SET c = 0 | UPDATE t SET id = id - 1 WHERE id < 3 | 55000 | (1)
             CREATE TABLE u AS TABLE t | UPDATE u SET c = 0 WHERE id = 2 | 55000 | (2,a2,2.5,0)
             CREATE TABLE u AS TABLE t | DELETE FROM u WHERE id = 2 | 55000 | (2,a2,2.5,2)
@@ -245,18 +244,22 @@ class UndoScriptTest {
     @CsvSource(delimiter = '|', textBlock = """
             ALTER TABLE t DROP b | DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n')
             UPDATE t SET c = 0   | DELETE FROM t WHERE id = 2; COMMIT; INSERT INTO t VALUES (2, 'n', 1, 0)
-            UPDATE t SET c = 0   | WITH d AS (DELETE FROM t WHERE id = 2 RETURNING *) INSERT INTO t TABLE d
+            UPDATE t SET c = 0   | WITH d AS (DELETE FROM t WHERE id = 2 RETURNING *) INSERT INTO t SELECT id, a, 1, c FROM d
             UPDATE t SET c = 0   | DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n') ON CONFLICT DO NOTHING
             UPDATE t SET c = 0   | DELETE FROM t; MERGE INTO t USING (SELECT) s ON false WHEN NOT MATCHED THEN INSERT VALUES (2, 'n')
+            UPDATE t SET c = 0 WHERE id = 2 | DELETE FROM t WHERE id = 2; UPDATE t SET id = 2, c = 0 WHERE id = 1
             UPDATE t SET c = 0   | DELETE FROM t; INSERT INTO t VALUES (0, 'n'); UPDATE t SET id = 2
-            UPDATE t SET c = 0   | DELETE FROM t; COMMIT; INSERT INTO t SELECT i, 'n' FROM generate_series(2, 20000) i
+            UPDATE t SET c = 0   | DELETE FROM t WHERE id < 900; COMMIT; \
+                INSERT INTO t SELECT i, 'n' FROM generate_series(2, 20000) i WHERE i NOT BETWEEN 900 AND 1200
             DELETE FROM t WHERE id = 1; INSERT INTO t VALUES (0, 'm'); UPDATE t SET c = 0 \
                 | DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n')
             """)
-    void rejectsReusedKey(String migration, String write) throws SQLException {
+    void skipsReusedKey(String migration, String write) throws SQLException {
         migrate(migration);
-        assertFails("55000", "(id)=(2)", () -> undo("BEGIN; " + write + "; COMMIT"));
-        assertFails("55000", "(id)=(2)", () -> undo("SELECT"));
+        assertFails("55000", "(2)", () -> undo("BEGIN; " + write + "; COMMIT"));
+        List<String> newer = query("SELECT (a, c)::text FROM t WHERE id = 2");
+        undo("SELECT");
+        assertEquals(newer, query("SELECT (a, c)::text FROM t WHERE id = 2 AND b <> 2.5"));
     }
 
     @ParameterizedTest
@@ -277,7 +280,7 @@ class UndoScriptTest {
         }
         close();
         open();
-        assertFails("55000", "newer rows of table \"u\" have the keys", () -> undo("SELECT"));
+        assertTrue(script().contains("'reused', ARRAY['("), script());
     }
 
     @ParameterizedTest
@@ -292,7 +295,7 @@ class UndoScriptTest {
         run(session, "SELECT tarn_purge_restore_points(2)");
         assertFails(
                 "55000",
-                "(id)=(2)",
+                later.startsWith("TRUNCATE") ? "too many keys" : "(2)",
                 () -> run(session, query("SELECT tarn_undo(1)").get(0)));
     }
 
@@ -320,25 +323,178 @@ class UndoScriptTest {
         assertEquals(List.of("(1,)"), query("SELECT u::text FROM u"));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            t.id <> 2                                  | (1,a1,1.5,0) (2,n,,0) (3,a3,3.5,3)
-            t.ctid IN (SELECT ctid FROM t AS OF CSN ?) | (1,a1,,0) (2,n,,0) (3,a3,3.5,3)
-            """)
-    void skipsReusedKeyAfterEdit(String condition, String expected) throws SQLException {
-        migrate("ALTER TABLE t DROP b, ALTER c TYPE text USING -c");
-        String csn = query("SELECT csn_after FROM information_schema.tarn_migrations")
-                .get(0);
-        run(writer, "UPDATE t SET c = 0 WHERE id = 1");
-        for (int i = 0; i < 11; i++) {
-            run(writer, "DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n', 0)");
+    /** Creates table u with three rows, partitioned or not. */
+    private void createSmallTable(boolean isPartitioned) throws SQLException {
+        run(writer, "CREATE TABLE u (id int PRIMARY KEY, name text NOT NULL DEFAULT 'x', price numeric(6, 2))"
+                + (isPartitioned
+                        ? " PARTITION BY RANGE (id); CREATE TABLE u1 PARTITION OF u FOR VALUES FROM (0) TO (3);"
+                                + " CREATE TABLE u2 PARTITION OF u DEFAULT"
+                        : ""));
+        run(writer, "INSERT INTO u VALUES (1, 'a', 10.49), (2, 'b', 20.25), (3, 'c', 30)");
+    }
+
+    /**
+     * Runs the steps of a history, which are separated by slashes, and then undoes the first one. A step is a migration
+     * if it starts with M, and the undo of a migration if it starts with UNDO. The result is the rows of table u, or a
+     * part of the conflict's message.
+     */
+    private void assertUndo(String history, String expected) throws SQLException {
+        for (String step : history.split("\\s+/\\s+", 0)) {
+            if (step.startsWith("M ")) {
+                migrate(step.substring(2));
+            } else if (step.startsWith("UNDO ")) {
+                run(session, query("SELECT tarn_undo(" + step.substring(5) + ")").get(0));
+            } else if (step.equals("RESTART")) {
+                close();
+                open();
+            } else {
+                run(writer, step);
+            }
         }
-        assertFails("55000", "include (id)=(2).", () -> undo("SELECT"));
-        run(
-                session,
-                script().replaceFirst("SELECT tarn_undo_check_keys.*'reused'.*", "")
-                        .replaceFirst("UPDATE public[^;]*", "$0 AND " + condition.replace("?", csn)));
-        assertEquals(expected, String.join(" ", query(FIRST_ROWS)));
+        String script = query("SELECT tarn_undo(1)").get(0);
+        if (expected.startsWith("!")) {
+            assertFails("55000", expected.substring(1), () -> run(session, script));
+            run(session, "ROLLBACK");
+        } else {
+            run(session, script);
+            assertEquals(expected, String.join(" ", query("SELECT u::text FROM u ORDER BY id")));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            false | M ALTER TABLE u ALTER price TYPE int / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'n', 20) \
+                | (1,a,10.49) (2,n,20.00) (3,c,30.00)
+            true | M ALTER TABLE u ALTER price TYPE int / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'n', 20) \
+                | (1,a,10.49) (2,n,20.00) (3,c,30.00)
+            false | M ALTER TABLE u DROP name / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 0) \
+                / UPDATE u SET price = 7 WHERE id = 3 / RESTART | (1,a,10.49) (2,x,0.00) (3,c,7.00)
+            false | M ALTER TABLE u ALTER name DROP DEFAULT; INSERT INTO u VALUES (4, 'm'), (5, 'm') \
+                / DELETE FROM u WHERE id > 1; INSERT INTO u VALUES (4, 'm') | (1,a,10.49) (4,m,)
+            false | M ALTER TABLE u ADD d int; UPDATE u SET d = id, price = 0 / DELETE FROM u WHERE id = 2 \
+                / INSERT INTO u VALUES (2, 'n', 0) | (1,a,10.49) (2,n,0.00) (3,c,30.00)
+            false | M UPDATE u SET id = id + 100 / DELETE FROM u WHERE id = 102; INSERT INTO u VALUES (102, 'b', 20.25) | !(102)
+            false | M UPDATE u SET price = 0 / UPDATE u SET id = 20 WHERE id = 2 / UPDATE u SET id = 30 WHERE id = 20 \
+                / RESTART / UPDATE u SET id = 2 WHERE id = 30 | (1,a,10.49) (2,b,20.25) (3,c,30.00)
+            true | M UPDATE u SET price = 0 / UPDATE u SET id = 20 WHERE id = 2 / UPDATE u SET id = 2 WHERE id = 20 \
+                | (1,a,10.49) (2,b,20.25) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / UPDATE u SET id = 4 - id / UPDATE u SET id = 4 - id \
+                | (1,a,10.49) (2,b,20.25) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / UPDATE u SET id = 20 WHERE id = 2 / DELETE FROM u WHERE id = 20 \
+                / INSERT INTO u VALUES (20, 'n', 0) / UPDATE u SET id = 2 WHERE id = 20 | !(id)=(2) -> (id)=(20)
+            false | M UPDATE u SET price = 0 / UPDATE u SET id = 20 WHERE id = 2 / UPDATE u SET id = 2 WHERE id = 20 \
+                / DELETE FROM u WHERE id = 2 / INSERT INTO u VALUES (20, 'n', 0) / UPDATE u SET id = 2 WHERE id = 20 \
+                | (1,a,10.49) (2,n,0.00) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / M UPDATE u SET id = id + 100 / UNDO 2 | (1,a,10.49) (2,b,20.25) (3,c,30.00)
+            true | M UPDATE u SET price = 0 / M UPDATE u SET id = id + 100 / UNDO 2 | (1,a,10.49) (2,b,20.25) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / M DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'z', 0) / UNDO 2 \
+                | (1,a,10.49) (2,b,20.25) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / M ALTER TABLE u DROP CONSTRAINT u_pkey; ALTER TABLE u ADD PRIMARY KEY (name) \
+                / UNDO 2 | (1,a,10.49) (2,b,20.25) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / M ALTER TABLE u DROP CONSTRAINT u_pkey; ALTER TABLE u ADD PRIMARY KEY (name) \
+                / UPDATE u SET id = 4 - id / UNDO 2 | !all rows
+            false | M UPDATE u SET price = 0 / DELETE FROM u WHERE id = 2 \
+                / M ALTER TABLE u ADD d int; INSERT INTO u VALUES (2, 'm', 0) / UPDATE u SET name = 'n' WHERE id = 2 / UNDO 2 \
+                | (1,a,10.49) (2,n,0.00) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'n', 0) \
+                / M UPDATE u SET id = id + 100 / UNDO 2 | (1,a,10.49) (2,n,0.00) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / M DROP TABLE u / UNDO 2 | !has dropped one of its tables
+            """)
+    void followsRowsThroughKeyChanges(boolean isPartitioned, String history, String expected) throws SQLException {
+        createSmallTable(isPartitioned);
+        assertUndo(history, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            M DELETE FROM u WHERE id = 2 / UPDATE t SET id = 0 WHERE id = 2 / INSERT INTO t VALUES (2, 'n') | !(p)=(2).
+            M ALTER TABLE u DROP p / DELETE FROM t WHERE id = 2 / RESTART / INSERT INTO t VALUES (2, 'n') | !(p)=(2).
+            M UPDATE u SET p = 1 / DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n') | !(p)=(2).
+            M DROP TABLE u / UPDATE t SET id = 3 - id WHERE id < 3 | !(p)=(1), (p)=(2).
+            M DELETE FROM u WHERE id = 2 / UPDATE t SET c = 7 - c WHERE c IN (3, 4) | !(c)=(4).
+            M DROP TABLE u / TRUNCATE t; INSERT INTO t VALUES (1, 'n', 0, 3), (2, 'n', 0, 4) | !too many
+            M DROP TABLE u / ALTER TABLE t ALTER id TYPE int USING 1201 - id | !too many
+            M DELETE FROM u WHERE id = 2 / DELETE FROM t WHERE id > 100 | !too many
+            M UPDATE u SET id = id WHERE id = 2; ALTER TABLE u ADD d int / DELETE FROM t WHERE id > 100 | (1,1,3) (2,2,4)
+            M DELETE FROM u WHERE id = 2 / UPDATE t SET a = 'n' / UPDATE t SET id = 0 WHERE id = 1 \
+                / INSERT INTO t VALUES (1, 'n') | (1,0,3) (2,2,4)
+            M DELETE FROM u WHERE id = 2 / M UPDATE t SET id = -id WHERE id > 1 / UNDO 2 | (1,1,3) (2,2,4)
+            """)
+    void neverAttachesRowToAnotherParent(String history, String expected) throws SQLException {
+        run(writer, """
+                ALTER TABLE t ADD UNIQUE (c);
+                CREATE TABLE u (id int PRIMARY KEY, p int REFERENCES t ON UPDATE CASCADE,
+                    c int REFERENCES t (c) ON UPDATE CASCADE);
+                INSERT INTO u VALUES (1, 1, 3), (2, 2, 4)""");
+        assertUndo(history, expected);
+    }
+
+    @Test
+    void findsParentThatIsReplacedDuringUndo() throws SQLException {
+        run(writer, """
+                CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p DEFAULT;
+                CREATE TABLE u (id int REFERENCES p) PARTITION BY LIST (id); CREATE TABLE u1 PARTITION OF u DEFAULT;
+                INSERT INTO p VALUES (1), (2); INSERT INTO u VALUES (1), (2)""");
+        migrate("DELETE FROM u");
+        assertFails("55000", "(id)=(2).", () -> undo("DELETE FROM p WHERE id = 2; INSERT INTO p VALUES (2)"));
+        String edited = script().replaceFirst("SELECT tarn_undo_check_keys.*'parents'.*", "");
+        run(session, edited.replaceFirst("INSERT INTO public[^;]*", "$0 AND b.id <> 2"));
+        assertEquals(List.of("1"), query("TABLE u"));
+    }
+
+    @Test
+    void listsReusedKeysUpToLimit() throws SQLException {
+        run(writer, """
+                CREATE TABLE u (k text, id int, v int, PRIMARY KEY (k, id));
+                INSERT INTO u SELECT 'it''s', id, id FROM t""");
+        migrate("UPDATE u SET v = 0");
+        String replace = "DELETE FROM u WHERE id <= ?; INSERT INTO u SELECT 'it''s', id, 0 FROM t WHERE id <= ?";
+        run(writer, replace.replace("?", "1000"));
+        run(writer, replace.replace("?", "1000")); // A key is listed once.
+        undo("SELECT");
+        assertEquals(List.of("200"), query("SELECT count(*) FROM u WHERE v = id"));
+        migrate("UPDATE u SET v = -1");
+        run(writer, replace.replace("?", "1001"));
+        assertFails("55000", "too many keys", () -> undo("SELECT"));
+    }
+
+    @Test
+    void ignoresManyKeyChangesOfUndoneMigration() throws SQLException {
+        migrate("UPDATE t SET c = 0");
+        migrate("UPDATE t SET id = -id");
+        run(session, script());
+        run(writer, "DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n', 1, 0)");
+        run(session, query("SELECT tarn_undo(1)").get(0));
+        assertEquals(List.of("(1,a1,1.5,1)", "(2,n,1.0,0)", "(3,a3,3.5,3)"), query(FIRST_ROWS));
+    }
+
+    @Test
+    void treatsReusedKeyAsEarlierRowAfterEdit() throws SQLException {
+        createSmallTable(false);
+        migrate("ALTER TABLE u DROP name");
+        run(writer, "DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 0)");
+        run(session, script().replace(" AND b.id NOT IN ('2')", ""));
+        assertEquals(List.of("a", "b", "c"), query("SELECT name FROM u ORDER BY id"));
+    }
+
+    @Test
+    void givesDefaultToNewerRowWithKeyOfDeletedOne() throws SQLException {
+        createSmallTable(false);
+        migrate("DELETE FROM u WHERE id = 2; ALTER TABLE u DROP name");
+        run(writer, "INSERT INTO u VALUES (2, 0)");
+        run(session, script().replaceFirst("INSERT INTO public[^;]*", "$0 ON CONFLICT DO NOTHING"));
+        assertEquals(List.of("a", "x", "c"), query("SELECT name FROM u ORDER BY id"));
+    }
+
+    @Test
+    void returnsWrittenRowsToEarlierKeysAfterEdit() throws SQLException {
+        createSmallTable(false);
+        assertUndo(
+                "M UPDATE u SET id = id + 100 / UPDATE u SET price = 5 WHERE id = 102 / DELETE FROM u WHERE id = 103",
+                "!Correct these rows afterward");
+        run(session, script().replaceFirst("SELECT tarn_undo_check_keys.*'inserted'.*", ""));
+        run(writer, "DELETE FROM u WHERE id IN (2, 3); UPDATE u SET id = 2 WHERE id = 102");
+        assertEquals(List.of("(1,a,10.49)", "(2,b,5.00)"), query("SELECT u::text FROM u ORDER BY id"));
     }
 
     @Test

@@ -157,14 +157,17 @@ public final class RowWriter {
         if (hasForeignKeys(table)) {
             foreignKeys().beforeMove(table, key, statement.values().attachKeys(table, oldRow), into, newRow);
         }
+        reportParentWrite(table, oldRow, null);
         remove(table, key, oldRow);
         recordOperation(table, key, key, oldRow, null);
         recordMove(table, key, KeyMoves.OTHER_PARTITION);
         count(table, Counter.ROWS_DELETED);
+        if (statement.tip().catalog().hasRestorePoint(table.id())) {
+            transaction.changedKeys().onLeft(statement.tip(), table, key);
+        }
         insert(into, newRow);
-        transaction
-                .changedKeys()
-                .add(statement.tip(), table.id(), key, () -> RowText.row(table, key) + " -> " + into.describe());
+        // The insertion has reported a new row.
+        reportTaken(into, Objects.requireNonNull(insertedKey), table, key);
     }
 
     /** Returns the key of the last {@link #insert}, or null. */
@@ -195,7 +198,7 @@ public final class RowWriter {
             foreignKeys().beforeInsert(current, key, row);
         }
         if (current.hasPrimaryKey()) {
-            lockNewKey(current, key);
+            lockNewKey(current, key, null);
         }
         recordOperation(current, key, key, null, put(current, key, null, filled));
         count(table, Counter.ROWS_INSERTED);
@@ -346,8 +349,12 @@ public final class RowWriter {
                 || (foreignKeys != null && foreignKeys.involves(tableId));
     }
 
-    /** Locks a primary key for an inserted or moved row, checks that it is unused, and reports it to {@link ChangedKeys}. */
-    private void lockNewKey(TableDef table, byte[] key) {
+    /**
+     * Locks a primary key for an inserted or moved row, checks that it is unused, and reports it to {@link ChangedKeys}.
+     *
+     * @param from the earlier key of a moved row
+     */
+    private void lockNewKey(TableDef table, byte[] key, byte @Nullable [] from) {
         LockKey lock = LockKey.row(table.id(), key);
         if (!statement.locks().tryLockKey(table, lock, LockMode.WRITE)) {
             statement.locks().waitToInsert(lock, () -> requireAbsent(table, key));
@@ -358,9 +365,29 @@ public final class RowWriter {
         } else if (own != WriteSet.DELETED) {
             throw DuplicateKeys.primaryKeyViolation(table, key);
         }
+        reportTaken(table, key, table, from);
+    }
+
+    private void reportTaken(TableDef table, byte[] key, TableDef source, byte @Nullable [] from) {
         DatabaseVersion tip = statement.tip();
         if (tip.catalog().hasRestorePoint(table.id())) {
-            transaction.changedKeys().addTaken(tip, table, key, transaction.isInSandbox());
+            String origin = from == null ? "" : ChangedKeys.keyOf(source, from);
+            transaction.changedKeys().onTaken(tip, table, key, origin, transaction.isInSandbox());
+        }
+    }
+
+    /** Reports an update, or the removal of a row if {@code newRow} is null, to {@link ChangedKeys}. */
+    private void reportParentWrite(TableDef table, byte[] oldRow, byte @Nullable [] newRow) {
+        DatabaseVersion tip = statement.tip();
+        if (tip.catalog().isParentInRestorePoint(table.id())) {
+            transaction
+                    .changedKeys()
+                    .onParentWritten(
+                            tip,
+                            table,
+                            ordinal -> read(table, oldRow, ordinal),
+                            newRow == null ? null : ordinal -> read(table, newRow, ordinal),
+                            transaction.isInSandbox());
         }
     }
 
@@ -495,6 +522,7 @@ public final class RowWriter {
             byte[] keyed = statement.values().attachKeys(table, newRow);
             foreignKeys().beforeUpdate(table, key, statement.values().attachKeys(table, oldRow), newKey, keyed);
         }
+        reportParentWrite(table, oldRow, newRow);
 
         if (newKey == key || Arrays.equals(key, newKey)) {
             recordOperation(table, key, key, oldRow, put(table, key, oldRow, filled));
@@ -506,13 +534,9 @@ public final class RowWriter {
             }
             movedRows.add(table, newKey, filled, originalKey);
             recordMove(table, key, newKey);
-            transaction
-                    .changedKeys()
-                    .add(
-                            statement.tip(),
-                            table.id(),
-                            key,
-                            () -> RowText.key(table, key) + " -> " + RowText.key(table, newKey));
+            if (statement.tip().catalog().hasRestorePoint(table.id())) {
+                transaction.changedKeys().onLeft(statement.tip(), table, key);
+            }
         }
         count(table, Counter.ROWS_UPDATED);
     }
@@ -562,6 +586,7 @@ public final class RowWriter {
         if (hasForeignKeys(table)) {
             foreignKeys().beforeDelete(table, key, statement.values().attachKeys(table, oldRow));
         }
+        reportParentWrite(table, oldRow, null);
         remove(table, key, oldRow);
         recordOperation(table, key, key, oldRow, null);
         recordMove(table, key, KeyMoves.DELETED);
@@ -932,7 +957,7 @@ public final class RowWriter {
 
     private void reinsert(TableDef table, byte[] key, byte[] row, byte[] originalKey) {
         statement.throwIfCancelled();
-        lockNewKey(table, key);
+        lockNewKey(table, key, originalKey);
         put(table, key, null, row);
         if (hasForeignKeys(table)) {
             foreignKeys().recordMove(table, key, originalKey);

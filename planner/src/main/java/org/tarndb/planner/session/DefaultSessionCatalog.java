@@ -101,11 +101,11 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     }
 
     @Override
-    public void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context) {
+    public void checkUndoKeys(long migrationId, String table, String rows, List<String> newerKeys, EvaluationContext context) {
         try (Pin pin = engine.database().stores().pin()) {
             checkUntilCommit(
                     List.of(migrationId, table, rows),
-                    new KeyCheck(UndoneMigration.find(engine.database(), migrationId), table, rows, user(context)),
+                    KeyCheck.of(UndoneMigration.find(engine.database(), migrationId), table, rows, newerKeys, user(context), context.cancellation()),
                     context);
         }
     }

@@ -32,8 +32,9 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
     }
 
     /** Returns the condition that row {@code t} is row {@code a}, and has not been written since. */
-    static String isUnwritten(TableDef table) {
-        List<String> conditions = new ArrayList<>(List.of(sameKey("t", table, "a", table)));
+    static String isUnwritten(RowChanges rows) {
+        TableDef table = rows.after;
+        List<String> conditions = new ArrayList<>(List.of(rows.isVersion("a", table)));
         for (int i = 0; i < table.columns().size(); i++) {
             ColumnDef column = table.columns().get(i);
             if (!(table.primaryKey().contains(i) && Values.isExact(column.type())) && !column.isGenerated()) {
@@ -48,7 +49,8 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
     }
 
     /** Checks a column for values that are neither those of the migration nor, in a new row, its constant default. */
-    void ofNewColumn(TableDef table, int ordinal) {
+    void ofNewColumn(RowChanges rows, int ordinal) {
+        TableDef table = rows.after;
         ColumnDef column = table.columns().get(ordinal);
         SqlType type = column.type();
         String value = Values.of("t", column);
@@ -64,7 +66,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         String condition;
         Object missing = table.missingValue(ordinal);
         if (migration.rows(table.id(), true) != null) {
-            from += " LEFT JOIN " + migration.afterItem(table.id()) + " ON " + sameKey("t", table, "a", table);
+            from += " LEFT JOIN " + migration.afterItem(table.id()) + " ON " + rows.isVersion("a", table);
             condition = "CASE WHEN " + Values.key("a", table).get(0) + " IS NULL THEN " + fromDefault + " ELSE "
                     + Values.differs(value, Values.of("a", column), type) + " END";
         } else { // Without the migration's rows, an older row that has been set to the default looks like a new one.
@@ -92,9 +94,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         add(
                 rows.after,
                 current(rows.after),
-                rows.isReplaced
-                        ? "true"
-                        : notExists(migration.beforeItem(rows.before.id()), sameKey("t", rows.after, "b", rows.before)),
+rows.isNewer(migration, rows.after),
                 describe(rows.before, column) + " is NOT NULL, but newer rows have no value for it",
                 "To give them one, delete the next statement, and add an UPDATE before the NOT NULL constraint.");
     }
@@ -104,7 +104,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         String value = Values.of("t", pair.after());
         String misfit = Values.misfit(value, pair.after().type(), pair.before().type());
         if (misfit != null) {
-            String unwritten = sameKey("t", table, "a", table) + " AND "
+            String unwritten = rows.isVersion("a", table) + " AND "
                     + Values.same(
                             value, Values.of("a", pair.after()), pair.after().type());
             String versions = migration.afterItem(table.id());
@@ -123,20 +123,27 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
     }
 
     void ofKeys(TableDef table, KeyCheck.Scope scope) {
-        script.add(
-                "Fails if " + KeyCheck.problem(table, scope) + ". "
-                        + switch (scope) {
-                            case DAMAGED ->
-                                "Delete the next statement to proceed. Such rows then count as new, unless you first give them their earlier keys.";
-                            case REUSED ->
-                                "To treat them as the earlier rows, delete the next statement. To leave them as they are, also"
-                                        + " exclude their keys in each UPDATE and DELETE of the table below.";
-                            case NEW ->
-                                "To discard the writes, delete the next statement. To keep the table, also rename it instead of dropping it.";
-                            default -> "To pair the rows by their keys anyway, delete the next statement.";
-                        },
-                "SELECT tarn_undo_check_keys(" + migration.entry().id() + ", " + quoteLiteral(DdlGenerator.name(table))
-                        + ", '" + scope.name().toLowerCase(Locale.ROOT) + "')");
+        ofKeys(table, scope, List.of());
+    }
+
+    /** @param newerKeys descriptions of the keys that newer rows have taken */
+    void ofKeys(TableDef table, KeyCheck.Scope scope, List<String> newerKeys) {
+        String call = "SELECT tarn_undo_check_keys(" + migration.entry().id() + ", "
+                + quoteLiteral(DdlGenerator.name(table)) + ", '" + scope.name().toLowerCase(Locale.ROOT) + "'";
+        if (scope != KeyCheck.Scope.REUSED) {
+            script.add("Fails if " + KeyCheck.problem(table, scope) + ". " + KeyCheck.hint(scope), call + ")");
+        } else if (newerKeys.isEmpty()) {
+            script.add(
+                    "Fails if a newer row of " + table.describe()
+                            + " takes the key of an earlier one. Then generate the script again.",
+                    call + ")");
+        } else {
+            script.add(
+                    "Newer rows of " + table.describe() + " have taken these keys, and get no earlier values. To treat"
+                            + " one as the earlier row, remove its key from each NOT IN below. Fails if the keys are no"
+                            + " longer the same; then generate the script again.",
+                    call + ", ARRAY[" + String.join(", ", Lists.map(newerKeys, key -> quoteLiteral(key))) + "])");
+        }
     }
 
     /** Returns the error for a conflict. */

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
@@ -28,9 +30,11 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     /** The rows of the migration's result that are checked. */
     enum Scope {
         /** Rejects a later change to the key of a row whose values the undo restores. */
-        DAMAGED,
-        /** Rejects a newer row with the key of a row that the undo updates or deletes. */
+        MOVED,
+        /** Rejects a newer row with the key of a row that the undo updates or deletes, unless the script skips it. */
         REUSED,
+        /** See {@link ParentCheck}. */
+        PARENTS,
         /** Rejects any later write to a row that the migration has inserted. */
         INSERTED,
         /** Rejects any later write to a row that the migration has inserted or changed. */
@@ -48,7 +52,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             if (before == null || old == null) {
                 return Change.INSERTED;
             }
-            return differ(before, old, after, migrated) ? Change.CHANGED : Change.NONE;
+            return before.differs(old, after, migrated) ? Change.CHANGED : Change.NONE;
         }
     }
 
@@ -62,6 +66,8 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     private final UndoneMigration migration;
     private final TableDef root;
     private final Scope scope;
+    private final List<String> newerKeys;
+    private final KeyHistory history;
     private final List<Leaf> leaves = new ArrayList<>();
 
     /** The rows that the previous call has seen. */
@@ -70,24 +76,36 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     /**
      * Creates the check for a table with its partitions.
      *
-     * @param name the qualified name after the migration
-     * @param scope the name of a {@link Scope}
+     * @param name the qualified name after the migration, or before it for {@link Scope#PARENTS}
+     * @param selection the name of a {@link Scope}
+     * @param newerKeys descriptions of the keys whose rows the script treats as newer ones
      */
-    public KeyCheck(UndoneMigration migration, String name, String scope, Authorizer user) {
-        Catalog after = migration.after();
-        this.migration = migration;
-        this.root = after.tables().stream()
+    public static BiConsumer<DatabaseVersion, Cancellation> of(
+            UndoneMigration migration, String name, String selection, List<String> newerKeys, Authorizer user, Cancellation cancellation) {
+        Scope scope = Arrays.stream(Scope.values())
+                .filter(value -> value.name().equalsIgnoreCase(selection))
+                .findFirst()
+                .orElseThrow(() -> new TarnException(
+                        ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized set of rows \"" + selection + "\""));
+        Catalog catalog = scope == Scope.PARENTS ? migration.before() : migration.after();
+        TableDef root = catalog.tables().stream()
                 .filter(table -> DdlGenerator.name(table).equals(name))
                 .findFirst()
                 .orElseThrow(() -> new TarnException(
-                        ErrorCode.UNDEFINED_TABLE, "table " + name + " did not exist after the migration"));
-        this.scope = Arrays.stream(Scope.values())
-                .filter(value -> value.name().equalsIgnoreCase(scope))
-                .findFirst()
-                .orElseThrow(() -> new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized set of rows \"" + scope + "\""));
-        for (TableDef table : after.withPartitions(root)) {
-            migration.requireReader(table.id(), user);
+                        ErrorCode.UNDEFINED_TABLE, "table " + name + " did not exist at the time of the migration"));
+        catalog.withPartitions(root).forEach(table -> migration.requireReader(table.id(), user));
+        return scope == Scope.PARENTS
+                ? new ParentCheck(migration, root)
+                : new KeyCheck(migration, root, scope, newerKeys, cancellation);
+    }
+
+    private KeyCheck(UndoneMigration migration, TableDef root, Scope scope, List<String> newerKeys, Cancellation cancellation) {
+        this.migration = migration;
+        this.root = root;
+        this.scope = scope;
+        this.newerKeys = newerKeys;
+        this.history = new KeyHistory(migration, root, cancellation);
+        for (TableDef table : migration.after().withPartitions(root)) {
             StoredRows migrated = migration.rows(table.id(), true);
             if (migrated != null && !table.isPartitioned()) {
                 leaves.add(new Leaf(migration.rows(table.id(), false), migrated));
@@ -96,51 +114,88 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         }
     }
 
-    private static List<Integer> storedColumns(TableDef table) {
-        return Lists.filter(
-                Lists.range(table.columns().size()),
-                ordinal -> !table.columns().get(ordinal).isGenerated());
-    }
-
     /** Throws OBJECT_NOT_IN_STATE if the writes up to a version make the undo ambiguous. */
     @Override
     public void accept(DatabaseVersion version, Cancellation cancellation) {
-        List<String> rows = scope == Scope.DAMAGED || scope == Scope.REUSED
-                ? findChangedKeys(version)
-                : findWrites(version, cancellation);
+        KeyHistory.State keys = history.at(version);
+        List<String> rows = switch (scope) {
+            case MOVED -> keys.moved;
+            case REUSED -> history.describe(keys.doubtful);
+            default -> findWrites(version, keys.reused, cancellation);
+        };
         if (!rows.isEmpty()) {
-            throw Conflicts.error(migration.refusal(problem(root, scope)), rows);
+            throw Conflicts.error(migration.refusal(problem(root, scope)), listed(rows)).withHint(hint(scope));
         }
+        if (keys.isIncomplete && (scope == Scope.MOVED || scope == Scope.REUSED)) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            migration.refusal("too many keys of " + root.describe() + " have been changed or reused since"))
+                    .withDetail("The restore point cannot tell all newer rows from earlier ones.")
+                    .withHint("Repair the rows with AS OF CSN. To pair them by their keys anyway, delete the script's"
+                            + " checks that name 'moved' and 'reused'.");
+        }
+        if (scope == Scope.REUSED) {
+            List<String> reused = history.describe(keys.reused);
+            if (!reused.equals(newerKeys)) {
+                List<String> different = Lists.concat(
+                        Lists.filter(reused, key -> !newerKeys.contains(key)),
+                        Lists.filter(newerKeys, key -> !reused.contains(key)));
+                throw Conflicts.error(
+                                migration.refusal("keys of " + root.describe()
+                                        + " have passed to other rows since the script was generated"),
+                                listed(different))
+                        .withHint("Generate the script again.");
+            }
+        }
+    }
+
+    private static List<String> listed(List<String> rows) {
+        return rows.stream().distinct().limit(Conflicts.LISTED_ROWS).toList();
     }
 
     static String problem(TableDef table, Scope scope) {
         return switch (scope) {
-            case DAMAGED ->
+            case MOVED ->
                 "rows of " + table.describe() + " have got another key since, so their values would not return";
-            case REUSED -> "newer rows of " + table.describe() + " have the keys of earlier ones";
+            case REUSED -> "newer rows of " + table.describe() + " may have the keys of earlier ones";
+            case PARENTS -> "restored rows of " + table.describe() + " would reference other rows than before";
             case NEW -> table.describe() + " would be dropped, but has been written since";
             default ->
                 "the keys of " + table.describe() + " may have been changed, and such rows have been written since";
         };
     }
 
-    private List<String> findChangedKeys(DatabaseVersion version) {
-        return version.catalog().restorePoints().stream()
-                .filter(point -> point.migrationId() == migration.entry().id())
-                .findFirst()
-                .orElseThrow(
-                        () -> UndoneMigration.noRestorePoint(migration.entry().id()))
-                .tables()
-                .stream()
-                .filter(table -> checked.containsKey(table.id()))
-                .flatMap(table -> table.keys(scope == Scope.REUSED).stream())
-                .distinct()
-                .limit(Conflicts.LISTED_ROWS)
-                .toList();
+    /** Returns the ways to resolve a conflict, for the error and for the script's comment. */
+    static String hint(Scope scope) {
+        String check = "the script's check that names '" + scope.name().toLowerCase(Locale.ROOT) + "'";
+        return switch (scope) {
+            case MOVED ->
+                "Give the rows their earlier keys, and generate the script again. To leave them as they are, delete " + check + ".";
+            case REUSED -> "To treat them as the earlier rows, delete " + check + ".";
+            case PARENTS ->
+                "To accept the rows that now have these keys, delete " + check + ". To omit the references, also exclude"
+                        + " them from the script's INSERT or UPDATE.";
+            case NEW ->
+                "To discard the writes, delete " + check + ". To keep the table, also rename it instead of dropping it.";
+            default ->
+                "To pair the rows by their keys anyway, delete " + check + ". If the migration has changed a row's key, the"
+                        + " row then returns under its earlier key even if it has been deleted, and an updated row also stays"
+                        + " under its later key. Correct these rows afterward.";
+        };
     }
 
-    private List<String> findWrites(DatabaseVersion version, Cancellation cancellation) {
+    /** @param reused the keys of newer rows, which may equal the migration's rows */
+    private List<String> findWrites(DatabaseVersion version, Set<String> reused, Cancellation cancellation) {
         List<String> rows = new ArrayList<>();
+        for (String name : reused) {
+            byte[] key = KeyHistory.rowKey(name);
+            for (Leaf leaf : Lists.filter(leaves, leaf -> leaf.after.table().id() == KeyHistory.tableId(name))) {
+                byte[] migrated = Objects.requireNonNull(leaf.after.get(key));
+                if (isChecked(leaf.changeOf(key, migrated))) {
+                    rows.add(leaf.after.describe(migrated));
+                }
+            }
+        }
         Map<Long, StoredRows> current = new HashMap<>(checked);
         for (Leaf leaf : leaves) {
             long id = leaf.after.table().id();
@@ -159,7 +214,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                     if (scope == Scope.NEW && row != null) {
                         rows.add(now.describe(row));
                     }
-                } else if ((row == null || differ(leaf.after, migrated, now, row))
+                } else if ((row == null || leaf.after.differs(migrated, now, row))
                         && isChecked(leaf.changeOf(change.key(), migrated))) {
                     rows.add(row == null ? leaf.after.describe(migrated) : now.describe(row));
                 }
@@ -175,15 +230,5 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             case WRITTEN -> change != Change.NONE;
             default -> true;
         };
-    }
-
-    /** Returns whether a later version of a row has changed or dropped a value. */
-    private static boolean differ(StoredRows earlier, byte[] first, StoredRows later, byte[] second) {
-        TableDef table = earlier.table();
-        return Lists.anyMatch(
-                storedColumns(table),
-                ordinal -> !Objects.equals(
-                        earlier.text(first, ordinal),
-                        later.text(second, later.table().ordinalOfNumber(table.columnNumber(ordinal)))));
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.undo;
 
+import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
+
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,13 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.undo.KeyCheck.Scope;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ReferencedColumns;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -42,6 +43,9 @@ final class RowChanges {
     final List<ColumnDef> dropped = new ArrayList<>();
     /** The columns that differ in a row that both versions have. */
     final Set<Pair> changed = new HashSet<>();
+
+    /** The keys of the migration's result that newer rows have taken, as SQL. */
+    private final List<String> reusedKeys = new ArrayList<>();
 
     boolean hasDeleted;
     boolean hasInserted;
@@ -85,8 +89,7 @@ final class RowChanges {
                 && Lists.allMatch(Lists.range(before.primaryKey().size()), part -> {
                     SqlType from = before.layout().type(before.primaryKey().get(part));
                     SqlType to = after.layout().type(after.primaryKey().get(part));
-                    return (Casts.isIdentity(from, to) || Casts.isIdentity(to, from))
-                            && KeyCodec.haveSameEncoding(from, to);
+return ReferencedColumns.areAlike(from, to);
                 });
     }
 
@@ -185,12 +188,57 @@ final class RowChanges {
         }
         boolean hasDamaged = Lists.anyMatch(leaves, leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()));
         if (hasDamaged) {
-            scopes.add(Scope.DAMAGED);
+            scopes.add(Scope.MOVED);
         }
         if ((hasDamaged || hasInserted) && Lists.anyMatch(leaves, leaf -> leaf.after.hasPrimaryKey())) {
             scopes.add(Scope.REUSED);
         }
         return scopes;
+    }
+
+    /** Excludes the key of a row of the migration's result from {@link #isVersion}. */
+    void addReusedKey(StoredRows migrated, byte[] row) {
+        reusedKeys.add(tuple(Lists.map(
+                after.primaryKey(), ordinal -> quoteLiteral(Objects.requireNonNull(migrated.text(row, ordinal))))));
+    }
+
+    private static String tuple(List<String> parts) {
+        return parts.size() == 1 ? parts.get(0) : "(" + String.join(", ", parts) + ")";
+    }
+
+    /**
+     * Returns the condition that row {@code a} or {@code b} is a version of the current row {@code t}. No statement
+     * pairs current rows in any other way.
+     *
+     * @param current the definition of {@code t} at that point of the script
+     */
+    String isVersion(String alias, TableDef current) {
+        TableDef version = alias.equals("a") ? after : before;
+        return Conflicts.sameKey("t", current, alias, version)
+                + (reusedKeys.isEmpty()
+                        ? ""
+                        : " AND " + tuple(Values.key(alias, version)) + " NOT IN (" + String.join(", ", reusedKeys) + ")");
+    }
+
+    /** Returns the condition that the current row {@code t} has no values from before the migration. */
+    String isNewer(UndoneMigration migration, TableDef current) {
+        return isReplaced
+                ? "true"
+                : Conflicts.notExists(
+                        migration.beforeItem(before.id())
+                                + (hasDeleted // Another row may have taken the key of a deleted one.
+                                        ? " JOIN " + migration.afterItem(after.id()) + " ON "
+                                                + Conflicts.sameKey("a", after, "b", before)
+                                        : ""),
+                        isVersion("b", current));
+    }
+
+    /** Returns whether the undo may restore values of an earlier column in rows that the migration has kept. */
+    boolean restores(int ordinal) {
+        return !before.columns().get(ordinal).isGenerated()
+                ? dropped.contains(before.columns().get(ordinal))
+                        || changed.stream().anyMatch(pair -> pair.beforeOrdinal == ordinal)
+                : needsWrites();
     }
 
     /** Returns whether the undo writes rows of the table. */

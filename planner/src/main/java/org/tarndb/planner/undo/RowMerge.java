@@ -28,7 +28,7 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
         script.add(
                 "Removes the rows that the migration inserted, unless they have been written since.",
                 "DELETE FROM " + DdlGenerator.name(rows.after) + " t USING " + migration.afterItem(id) + "\n    WHERE "
-                        + Conflicts.isUnwritten(rows.after)
+                        + Conflicts.isUnwritten(rows)
                         + (rows.isReplaced
                                 ? ""
                                 : "\n    AND "
@@ -81,7 +81,7 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
                 "Restores the values that the migration changed or dropped, unless they have been written since.",
                 "UPDATE " + DdlGenerator.name(rows.before) + " t SET " + String.join(",\n        ", assignments)
                         + "\n    FROM " + migration.beforeItem(id) + (readsAfter ? ", " + migration.afterItem(id) : "")
-                        + "\n    WHERE " + sameKey("t", rows.before, "b", rows.before)
+                        + "\n    WHERE " + rows.isVersion("b", rows.before)
                         + (readsAfter ? " AND " + sameKey("t", rows.before, "a", rows.after) : "")
                         + (rows.dropped.isEmpty()
                                 ? "\n    AND (" + String.join("\n        OR ", conditions) + ")"
@@ -90,12 +90,11 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
 
     /** Gives the rows that have no earlier version the default of a restored column. */
     void fillNewRows(RowChanges rows, List<ColumnDef> columns) {
-        String earlier = notExists(migration.beforeItem(rows.before.id()), sameKey("t", rows.before, "b", rows.before));
         script.add(
                 "Newer rows get the default.",
                 "UPDATE " + DdlGenerator.name(rows.before) + " t SET "
                         + String.join(", ", Lists.map(columns, column -> quote(column.name()) + " = DEFAULT"))
-                        + (rows.isReplaced ? "" : "\n    WHERE " + earlier));
+                        + (rows.isReplaced ? "" : "\n    WHERE " + rows.isNewer(migration, rows.before)));
     }
 
     void insertDeleted(RowChanges rows) {
@@ -111,8 +110,8 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
     static String orphanRemedy(TableDef table) {
         return table.foreignKeys().isEmpty()
                 ? ""
-                : " A row whose parent has been deleted since fails its foreign key; to omit such rows, add an EXISTS"
-                        + " condition for the parent of b.";
+                : " A row whose parent has lost its key since fails its foreign key. If the parent has another key, select"
+                        + " that one. To omit the rows of deleted parents, add an EXISTS condition for the parent of b.";
     }
 
     /** Returns the statement that copies all earlier rows of a table. */

@@ -2,6 +2,7 @@ package org.tarndb.planner.undo;
 
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.TableDef;
@@ -30,6 +31,21 @@ record StoredRows(TableDef table, TableVersion data) {
     String text(byte[] row, int ordinal) {
         Object value = ordinal < 0 ? null : value(row, ordinal);
         return value == null ? null : table.columns().get(ordinal).type().format(value, ZoneOffset.UTC);
+    }
+
+    /** Returns whether a later version of a row has changed or dropped a stored value. */
+    boolean differs(byte[] row, StoredRows later, byte[] laterRow) {
+        return differs(row, later, laterRow, Lists.filter(
+                Lists.range(table.columns().size()),
+                ordinal -> !table.columns().get(ordinal).isGenerated()));
+    }
+
+    boolean differs(byte[] row, StoredRows later, byte[] laterRow, List<Integer> ordinals) {
+        return Lists.anyMatch(
+                ordinals,
+                ordinal -> !Objects.equals(
+                        text(row, ordinal),
+                        later.text(laterRow, later.table.ordinalOfNumber(table.columnNumber(ordinal)))));
     }
 
     /**

@@ -122,7 +122,7 @@ final class TableUndo {
             merge.deleteInserted(rows);
         }
         Lists.filter(Lists.range(after.columns().size()), this::losesValues)
-                .forEach(ordinal -> conflicts.ofNewColumn(after, ordinal));
+                .forEach(ordinal -> conflicts.ofNewColumn(rows, ordinal));
         Lists.filter(rows.dropped, column -> !column.isReportedNullable() && !hasDefault(column))
                 .forEach(column -> conflicts.ofRequiredColumn(rows, column));
         Lists.filter(rows.pairs, pair -> isConverted(pair) && merge.mergesAsText(pair))

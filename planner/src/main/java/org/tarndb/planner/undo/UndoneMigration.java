@@ -76,9 +76,32 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         throw noRestorePoint(entry.id());
     }
 
-    static TarnException noRestorePoint(long id) {
+    private static TarnException noRestorePoint(long id) {
         return new TarnException(ErrorCode.VERSION_NOT_AVAILABLE, "migration " + id + " has no restore point")
                 .withDetail("It has changed nothing, or its restore point has expired, was purged or was too large.");
+    }
+
+    /** Returns another migration, or null if it has no restore point. */
+    @Nullable
+    UndoneMigration other(MigrationEntry other) {
+        RestorePoint found = pointOf(other.id(), version);
+        return found == null ? null : new UndoneMigration(other, found, version);
+    }
+
+    /** Returns the restore point with the key logs of a later version. Throws if it has been released. */
+    RestorePoint pointIn(DatabaseVersion later) {
+        RestorePoint found = pointOf(entry.id(), later);
+        if (found == null) {
+            throw noRestorePoint(entry.id());
+        }
+        return found;
+    }
+
+    private static @Nullable RestorePoint pointOf(long id, DatabaseVersion version) {
+        return version.catalog().restorePoints().stream()
+                .filter(point -> point.migrationId() == id)
+                .findFirst()
+                .orElse(null);
     }
 
     Catalog before() {
@@ -249,7 +272,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     }
 
     /** Returns the ID of a migration that has undone another and has not been undone itself, or 0. */
-    private static long undoInEffect(List<MigrationEntry> entries, MigrationEntry undone) {
+    static long undoInEffect(List<MigrationEntry> entries, MigrationEntry undone) {
         return entries.stream()
                 .filter(other -> other.csn() > undone.csn()
                         && !other.isEmpty()
@@ -283,10 +306,21 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
             }
         }
         if (!inEffect.isEmpty()) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    refusal("the later migration " + inEffect.getFirst().migrationId()
-                            + " has changed the same tables"));
+            RestorePoint later = inEffect.getFirst();
+            // Such a table's rows have other IDs after an undo.
+            boolean isUndone = undoneBy(entries, later.migrationId()) != 0
+                    ? inEffect.stream().anyMatch(other -> other.migrationId() == undoneBy(entries, later.migrationId()))
+                    : entries.stream().anyMatch(other -> other.id() == later.migrationId() && undoInEffect(entries, other) != 0);
+            throw isUndone
+                    ? new TarnException(
+                                    ErrorCode.OBJECT_NOT_IN_STATE,
+                                    refusal("a later migration has dropped one of its tables, or written one without a primary key"))
+                            .withDetail("The undo of that migration has not restored the identity of the rows.")
+                            .withHint("Repair the rows with AS OF CSN " + (point.csn() - 1) + ".")
+                    : new TarnException(
+                                    ErrorCode.OBJECT_NOT_IN_STATE,
+                                    refusal("the later migration " + later.migrationId() + " has changed the same tables"))
+                            .withHint("Undo that migration first.");
         }
     }
 

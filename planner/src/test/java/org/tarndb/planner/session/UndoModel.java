@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -177,17 +178,22 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
 
         final UndoModel result = new UndoModel(new TreeMap<>(), new ArrayList<>());
 
+        private record Key(int table, int id) {}
+
+        /** The keys of the migration's result that newer rows have taken. */
+        private final Set<Key> reused = new HashSet<>();
+
         Merge(UndoModel before, UndoModel after, UndoModel now) {
             result.moves.addAll(now.moves);
-            for (Move move : now.moves.subList(after.moves.size(), now.moves.size())) {
-                if (move.isArrival) {
-                    checkArrival(move, before.tables.get(move.table), after.tables.get(move.table), now);
-                } else {
-                    checkMove(move.key, before.tables.get(move.table), after.tables.get(move.table));
+            for (int i = before.moves.size(); i < after.moves.size(); i++) {
+                Table table = before.tables.get(now.moves.get(i).table);
+                if (table != null && table.rows().containsKey(now.moves.get(i).key)) {
+                    result.moves.set(i, new Move(-1, 0, true)); // The undo returns the earlier row.
                 }
             }
+            followRows(now.moves.subList(after.moves.size(), now.moves.size()), before, after);
             for (int number : union(before.tables, after.tables, now.tables)) {
-                Table table = mergeTable(before.tables.get(number), after.tables.get(number), now.tables.get(number));
+                Table table = mergeTable(number, before.tables.get(number), after.tables.get(number), now.tables.get(number));
                 if (table != null) {
                     result.tables.put(number, table.copy(table.name()));
                 }
@@ -207,25 +213,36 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
             }
         }
 
-        /** A row under a key that the migration's result had is another row. The undo must not change it. */
-        private void checkArrival(Move move, @Nullable Table before, @Nullable Table after, UndoModel now) {
-            Map<Integer, String> row = after == null ? null : after.rows().get(move.key);
-            if (before == null || row == null) {
-                return;
+        /** Finds the rows that have another key, and the keys that have another row. An arrival ends each move. */
+        private void followRows(List<Move> moves, UndoModel before, UndoModel after) {
+            Key newRow = new Key(-1, 0);
+            Map<Key, Key> origins = new HashMap<>();
+            Set<Key> away = new HashSet<>();
+            Key moving = newRow;
+            for (Move move : moves) {
+                Key key = new Key(move.table, move.key);
+                if (move.isArrival) {
+                    origins.put(key, moving);
+                    away.remove(key.equals(moving) ? key : newRow);
+                    moving = newRow;
+                } else {
+                    moving = origins.getOrDefault(key, key);
+                    away.add(moving);
+                }
             }
-            Map<Integer, String> oldRow = before.rows().get(move.key);
-            Table current = now.tables.get(move.table);
-            require(
-                    current == null
-                            || !current.rows().containsKey(move.key)
-                            || (oldRow != null
-                                    && before.columns().keySet().stream()
-                                            .allMatch(number -> Objects.equals(oldRow.get(number), row.get(number)))),
-                    "a newer row has the key of a changed one");
-            doubts.add("the key of a row that the migration may have written has been used again");
+            away.forEach(key -> checkMove(key.id, before.tables.get(key.table), after.tables.get(key.table)));
+            origins.forEach((key, origin) -> {
+                Table table = after.tables.get(key.table);
+                if (!key.equals(origin) && table != null && table.rows().containsKey(key.id)) {
+                    reused.add(key);
+                    doubts.add("a key may have been used again after the script was generated");
+                } else if (key.equals(origin)) {
+                    doubts.add("a row may have had another key when the script checked it");
+                }
+            });
         }
 
-        private @Nullable Table mergeTable(@Nullable Table before, @Nullable Table after, @Nullable Table now) {
+        private @Nullable Table mergeTable(int table, @Nullable Table before, @Nullable Table after, @Nullable Table now) {
             if (before == null && after != null && now != null && !after.equals(now)) {
                 require(after.rows().entrySet().containsAll(now.rows().entrySet()), "a new table has later writes");
                 doubts.add("a new table has only lost rows");
@@ -252,7 +269,7 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
                 doubts.add("a row may have got another key");
             }
             for (int key : union(before.rows(), now.rows())) {
-                put(merged.rows(), key, mergeRow(key, before, after, now, merged));
+                put(merged.rows(), key, mergeRow(key, reused.contains(new Key(table, key)), before, after, now, merged));
             }
             return merged;
         }
@@ -273,9 +290,11 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
             return before;
         }
 
-        private @Nullable Map<Integer, String> mergeRow(int key, Table before, Table after, Table now, Table merged) {
-            Map<Integer, String> oldRow = before.rows().get(key);
-            Map<Integer, String> newRow = after.rows().get(key);
+        private @Nullable Map<Integer, String> mergeRow(int key, boolean isReused, Table before, Table after, Table now, Table merged) {
+            boolean isNewer = isReused && !(Objects.equals(before.rows().get(key), after.rows().get(key))
+                    && before.columns().equals(after.columns()));
+            Map<Integer, String> oldRow = isNewer ? null : before.rows().get(key);
+            Map<Integer, String> newRow = isNewer ? null : after.rows().get(key);
             Map<Integer, String> row = now.rows().get(key);
             if (row == null) {
                 if (oldRow == null || newRow != null) {

@@ -218,6 +218,11 @@ public final class Catalog implements NameSource, PartitionHierarchy {
         return Arrays.binarySearch(graph.migrations().tableIds(), tableId) >= 0;
     }
 
+    /** Returns whether a table has one of the {@link RestorePoint#parents} of a restore point. */
+    public boolean isParentInRestorePoint(long tableId) {
+        return Arrays.binarySearch(graph.migrations().parentIds(), tableId) >= 0;
+    }
+
     public Catalog withMigrations(long historyId, List<RestorePoint> points) {
         ObjectGraph changed =
                 graph.withStorage(graph.shadows(), new ObjectGraph.Migrations(historyId, List.copyOf(points)));

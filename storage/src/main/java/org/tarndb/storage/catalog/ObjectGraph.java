@@ -31,8 +31,8 @@ record ObjectGraph(
         Migrations migrations) {
     /** The shadow table with the history of migrations, or 0, and the restore points in commit order. */
     @SuppressWarnings("ArrayRecordComponent") // Each insert searches the sorted IDs, and must not allocate.
-    record Migrations(long historyId, List<RestorePoint> points, long[] tableIds) {
-        static final Migrations NONE = new Migrations(0, List.of(), new long[0]);
+    record Migrations(long historyId, List<RestorePoint> points, long[] tableIds, long[] parentIds) {
+        static final Migrations NONE = new Migrations(0, List.of(), new long[0], new long[0]);
 
         Migrations(long historyId, List<RestorePoint> points) {
             this(
@@ -41,6 +41,14 @@ record ObjectGraph(
                     points.stream()
                             .flatMap(point -> point.tables().stream())
                             .mapToLong(RestorePoint.Table::id)
+                            .sorted()
+                            .toArray(),
+                    points.stream()
+                            .flatMap(point -> point.parents().stream()
+                                    .flatMap(parent -> point.before()
+                                            .withPartitions(point.before().requireTable(parent.tableId()))
+                                            .stream()))
+                            .mapToLong(TableDef::id)
                             .sorted()
                             .toArray());
         }

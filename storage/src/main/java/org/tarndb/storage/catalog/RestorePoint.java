@@ -1,7 +1,12 @@
 package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tarndb.storage.format.Stored;
 
@@ -12,6 +17,8 @@ import org.tarndb.storage.format.Stored;
  * @param userId the session user of the migration
  * @param csn the CSN of the commit. The earlier state is that of the preceding number.
  * @param micros the time of the commit
+ * @param parents the keys whose departures are logged, because the undo may restore references to them
+ * @param keyLogs the logs by their IDs
  */
 public record RestorePoint(
         long migrationId,
@@ -21,12 +28,11 @@ public record RestorePoint(
         long micros,
         Catalog before,
         Catalog after,
-        List<Table> tables) {
+        List<Table> tables,
+        List<ReferencedColumns> parents,
+        Map<Long, KeyLog> keyLogs) {
     /** The option that marks the shadow tables of restore points. */
     public static final String OPTION = "restore_point";
-
-    /** The number of rows that {@link Table#changedKeys} and {@link Table#reusedKeys} each describe at most. */
-    public static final int MAX_CHANGED_KEYS = 10;
 
     /** What a migration has dropped or overwritten, in descending order of importance. */
     public enum Loss {
@@ -41,27 +47,13 @@ public record RestorePoint(
      * A table whose rows are kept. The two IDs name shadow tables, and are equal if the migration has changed no row. A
      * version without rows has no shadow table.
      *
-     * @param changedKeys descriptions of the first rows that the migration has changed, and that have got another key or partition since
-     * @param reusedKeys descriptions of the first keys of changed or inserted rows that another row has taken since
+     * @param changedKeys descriptions of rows that have got another key, which earlier versions stored instead of a log
      */
     public record Table(
             @Stored(1) long id,
             @Stored(2) long beforeId,
             @Stored(3) long afterId,
-            @Stored(4) List<String> changedKeys,
-            @Stored(5) List<String> reusedKeys) {
-        public List<String> keys(boolean areReused) {
-            return areReused ? reusedKeys : changedKeys;
-        }
-
-        private Table withKey(String row, boolean isReused) {
-            List<String> keys = Stream.concat(keys(isReused).stream(), Stream.of(row))
-                    .distinct()
-                    .limit(MAX_CHANGED_KEYS)
-                    .toList();
-            return new Table(id, beforeId, afterId, isReused ? changedKeys : keys, isReused ? keys : reusedKeys);
-        }
-    }
+            @Stored(4) List<String> changedKeys) {}
 
     /** The form in a stored catalog. Each catalog is described by its difference from the next newer one. */
     record StoredPoint(
@@ -72,10 +64,24 @@ public record RestorePoint(
             @Stored(5) CatalogDifference after,
             @Stored(6) List<Table> tables,
             @Stored(7) long userId,
-            @Stored(8) Loss loss) {}
+            @Stored(8) Loss loss,
+@Stored(9) List<KeyLog.Change> keyChanges) {}
 
     public RestorePoint {
         tables = List.copyOf(tables);
+    }
+
+    /** Creates a restore point with empty logs. */
+    public RestorePoint(
+            long migrationId, long userId, Loss loss, long csn, long micros, Catalog before, Catalog after, List<Table> tables) {
+        this(migrationId, userId, loss, csn, micros, before, after, tables,
+                loss == Loss.NONE ? List.of() : parentsOf(before, after, tables), Map.of());
+    }
+
+    private RestorePoint withLogs(List<KeyLog.Change> stored) {
+        Map<Long, KeyLog> logs = new TreeMap<>();
+        byLog(stored).forEach((id, changes) -> logs.put(id, KeyLog.of(changes)));
+        return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, tables, parents, logs);
     }
 
     /** Returns whether a shadow table belongs to a restore point. It never changes, so it is never compacted. */
@@ -88,11 +94,62 @@ public record RestorePoint(
         return tables.stream().map(Table::id).toList();
     }
 
-    /** Returns a copy that describes another row among the {@link Table#keys} of a table, if there is room. */
-    public RestorePoint withChangedKey(long tableId, String row, boolean isReused) {
+    /** Returns the keys to which the undo may restore references, and whose tables it does not create. */
+    private static List<ReferencedColumns> parentsOf(Catalog before, Catalog after, List<Table> tables) {
+        Set<ReferencedColumns> parents = new LinkedHashSet<>();
+        for (Table kept : tables) {
+            if (before.object(kept.id) instanceof TableDef table && !table.isPartitioned()) {
+                for (ForeignKeyDef key : table.foreignKeys()) {
+                    if (after.object(key.referencedTableId()) != null
+                            && (kept.beforeId != kept.afterId || !keepsColumns(key, table, after))) {
+                        parents.add(ReferencedColumns.of(key));
+                    }
+                }
+            }
+        }
+        return List.copyOf(parents);
+    }
+
+    /** Returns whether a later catalog has the referencing columns of a foreign key with the same types. */
+    public static boolean keepsColumns(ForeignKeyDef key, TableDef table, Catalog after) {
+        return after.object(table.id()) instanceof TableDef later
+                && key.columns().stream().allMatch(old -> {
+                    int ordinal = later.ordinalOfSameColumn(table, old);
+                    return ordinal >= 0
+                            && later.layout().type(ordinal).equals(table.layout().type(old));
+                });
+    }
+
+    public KeyLog keyLog(long id) {
+        return keyLogs.getOrDefault(id, KeyLog.EMPTY);
+    }
+
+    /**
+     * Returns a copy with the key changes of a commit.
+     *
+     * @param laterId see {@link KeyLog.Change#migrationId}
+     */
+    public RestorePoint withKeyChanges(List<KeyLog.Change> changes, long laterId) {
+        Map<Long, KeyLog> logs = new TreeMap<>(keyLogs);
+        byLog(changes).forEach((id, added) -> logs.put(id, keyLog(id).with(added, laterId)));
+        return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, tables, parents, logs);
+    }
+
+    private static Map<Long, List<KeyLog.Change>> byLog(List<KeyLog.Change> changes) {
+        return changes.stream().collect(Collectors.groupingBy(KeyLog.Change::logId));
+    }
+
+    /** Returns a copy with another of the {@link Table#changedKeys} of a table. */
+    public RestorePoint withChangedKey(long tableId, String row) {
         List<Table> changed = new ArrayList<>(tables);
-        changed.replaceAll(table -> table.id == tableId ? table.withKey(row, isReused) : table);
-        return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, changed);
+        changed.replaceAll(table -> table.id == tableId
+                ? new Table(
+                        table.id,
+                        table.beforeId,
+                        table.afterId,
+                        Stream.concat(table.changedKeys.stream(), Stream.of(row)).toList())
+                : table);
+        return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, changed, parents, keyLogs);
     }
 
     /** Encodes the restore points of a catalog, newest first. */
@@ -110,7 +167,8 @@ public record RestorePoint(
                     CatalogDifference.between(point.after, newer),
                     point.tables,
                     point.userId,
-                    point.loss));
+                    point.loss,
+point.keyLogs.values().stream().flatMap(log -> log.changes().stream()).toList()));
             newer = point.before;
         }
         return stored;
@@ -132,7 +190,7 @@ public record RestorePoint(
                             point.micros,
                             newer,
                             after,
-                            point.tables));
+                            point.tables).withLogs(point.keyChanges));
         }
         return points;
     }

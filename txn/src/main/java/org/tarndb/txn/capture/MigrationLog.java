@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.KeyLog;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.TableDef;
@@ -138,15 +139,42 @@ public final class MigrationLog {
                 version = forget(version, forget);
             } else if (change instanceof CatalogChange.RecordChangedKeys keys) {
                 List<RestorePoint> points = new ArrayList<>(version.catalog().restorePoints());
-                for (CatalogChange.RecordChangedKeys.Row row : keys.rows()) {
-                    points.replaceAll(point -> point.migrationId() == row.migrationId()
-                            ? point.withChangedKey(row.tableId(), row.description(), row.isReused())
-                            : point);
-                }
+                points.replaceAll(point -> withKeys(point, keys, committedIn(changes)));
                 version = withPoints(version, points);
             }
         }
         return version;
+    }
+
+    private static @Nullable MigrationEntry committedIn(List<CatalogChange> changes) {
+        for (CatalogChange change : changes) {
+            if (change instanceof CatalogChange.RecordMigration record
+                    && record.entry().outcome() == MigrationEntry.Outcome.COMMITTED) {
+                return record.entry();
+            }
+        }
+        return null;
+    }
+
+    /** Adds the key changes of a commit. The rows that an undo inserts are the earlier ones, so they take no key. */
+    private static RestorePoint withKeys(
+            RestorePoint point, CatalogChange.RecordChangedKeys keys, @Nullable MigrationEntry writer) {
+        long undoneId = writer == null ? 0 : writer.undoneId();
+        RestorePoint result = point;
+        List<KeyLog.Change> added = new ArrayList<>();
+        for (CatalogChange.RecordChangedKeys.Row row : keys.rows()) {
+            KeyLog.Change change = row.change();
+            if (row.migrationId() != point.migrationId()) {
+                continue;
+            } else if (change == null) {
+                result = result.withChangedKey(row.tableId(), row.description());
+            } else if (undoneId == 0 || change.kind() != KeyLog.Kind.TAKEN) {
+                added.add(change);
+            }
+        }
+        return added.isEmpty()
+                ? result
+                : result.withKeyChanges(added, writer == null || undoneId != 0 ? undoneId : writer.id());
     }
 
     private static DatabaseVersion record(

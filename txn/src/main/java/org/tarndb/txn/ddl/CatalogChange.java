@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.LogicalPublication;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.KeyLog;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -839,14 +840,15 @@ public sealed interface CatalogChange extends Catalog.Change {
         }
     }
 
-    /** Adds rows to the {@link RestorePoint.Table#keys} of the migrations that still have their restore points. */
+    /** Adds to the {@link RestorePoint#keyLogs} of the migrations that still have their restore points. */
     @Stored(107)
     record RecordChangedKeys(@Stored(1) List<Row> rows) implements CatalogChange {
+        /** A change, or else one of the {@link RestorePoint.Table#changedKeys} that earlier versions wrote. */
         public record Row(
                 @Stored(1) long migrationId,
                 @Stored(2) long tableId,
                 @Stored(3) String description,
-                @Stored(4) boolean isReused) {}
+                @Stored(value = 4, nullable = true) KeyLog.@Nullable Change change) {}
 
         @Override
         public Catalog applyTo(Catalog catalog) {

@@ -733,6 +733,9 @@ public final class SchemaEditor {
             if (table.isPartitioned()) {
                 continue;
             }
+            if (statement.tip().catalog().isParentInRestorePoint(table.id())) {
+                transaction.changedKeys().onParentsReplaced(statement.tip(), table, -1);
+            }
             if (statement.defers(table.id())) {
                 recorder().addTruncation(table);
             } else {

@@ -280,10 +280,11 @@ final class TableEditor {
             schema.forgetKeys(table);
             statement.writes().record(table, Operations.Fact.MIXED_KEYS);
             if (changed == null || !step.preservesValues()) {
-                transaction
-                        .changedKeys()
-                        .add(statement.tip(), table.id(), null, () -> "all rows of " + table.describe());
+                transaction.changedKeys().onRekeyed(statement.tip(), table);
             }
+        }
+        if (changed != null && !step.preservesValues() && statement.tip().catalog().isParentInRestorePoint(table.id())) {
+            transaction.changedKeys().onParentsReplaced(statement.tip(), table, changed.ordinal());
         }
         if (!step.after().rowChecks().isEmpty()) {
             transaction.evaluator().checkOf(step.after()); // Even a NOT VALID constraint must still compile.

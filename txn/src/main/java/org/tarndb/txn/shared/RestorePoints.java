@@ -127,7 +127,7 @@ public final class RestorePoints {
         for (long id : kept) {
             long beforeId = ids.getAsLong();
             tables.add(new RestorePoint.Table(
-                    id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of(), List.of()));
+                    id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of()));
         }
         return tables;
     }

@@ -3,15 +3,20 @@ package org.tarndb.txn.statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.KeyLog;
+import org.tarndb.storage.catalog.KeyLog.Change;
+import org.tarndb.storage.catalog.KeyLog.Kind;
+import org.tarndb.storage.catalog.Partitions;
+import org.tarndb.storage.catalog.ReferencedColumns;
 import org.tarndb.storage.catalog.RestorePoint;
-import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
@@ -20,33 +25,75 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange.RecordChangedKeys;
 import org.tarndb.txn.ddl.CatalogChange.RecordChangedKeys.Row;
-import org.tarndb.txn.ddl.CatalogChange.RecordMigration;
 import org.tarndb.txn.shared.RestorePoints;
 
 /**
- * The keys that a transaction has separated from the rows that a migration changed: a row has left its key or
- * partition, or another row has taken the key. An undo pairs rows by their keys, so the commit lists these keys in that
- * migration's restore point. Not thread-safe.
+ * The changes that a transaction's commit adds to the {@linkplain KeyLog key logs} of restore points. All methods that
+ * take a version require a pin. Not thread-safe.
  *
- * <p>The tip has every restore point that matters, because a row's lock keeps later migrations from changing it.
+ * <p>The tip has every earlier change of a key, because the caller has locked its row.
  */
 public final class ChangedKeys {
-    private static final int MAX_DESCRIPTION_LENGTH = 400;
+    /** Beyond this many changes, a transaction only marks logs as incomplete. */
+    private static final int MAX_ROWS = 20 * KeyLog.MAX_WEIGHT;
 
-    /** Beyond this many rows, a transaction adds only the first one to each list. */
-    private static final int MAX_ROWS = 100;
+    /** A committed log with the transaction's own changes. */
+    private final class Log {
+        final RestorePoint point;
+        final long id;
+        private final KeyLog committed;
+        private final Map<String, Change> own = new HashMap<>();
+        private int weight;
 
-    /** The changed or the reused keys of a table of a restore point. */
-    private record KeyList(long migrationId, RestorePoint.Table table, boolean keepsColumns, boolean isReused) {
+        Log(RestorePoint point, long id) {
+            this.point = point;
+            this.id = id;
+            this.committed = point.keyLog(id);
+            this.weight = committed.weight();
+            for (Row row : rows.values()) {
+                Change change = Objects.requireNonNull(row.change());
+                if (row.migrationId() == point.migrationId() && change.logId() == id) {
+                    count(change);
+                }
+            }
+        }
+
+        private void count(Change change) {
+            own.put(change.key(), change);
+            weight += change.weight();
+        }
+
+        @Nullable
+        Change last(String key) {
+            return own.getOrDefault(key, committed.last().get(key));
+        }
+
+        boolean isOpen() {
+            return last(Kind.UNLISTED.name()) == null;
+        }
+
+        void add(Kind kind, String key, String from, boolean isOfStage) {
+            Change change = new Change(id, kind, key, from, 0);
+            boolean fits = weight + change.weight() <= KeyLog.MAX_WEIGHT && rows.size() < MAX_ROWS;
+            add(fits ? change : new Change(id, Kind.UNLISTED), isOfStage);
+        }
+
+        void add(Change change, boolean isOfStage) {
+            if (!change.from().isEmpty() || !change.equals(last(change.key()))) {
+                int position = isOfStage ? Math.min(0, rows.isEmpty() ? 0 : rows.firstKey()) - 1 : positions.getAsInt();
+                rows.put(position, new Row(point.migrationId(), 0, "", change));
+                count(change);
+            }
+        }
+    }
+
+    /** A table whose rows a restore point keeps. */
+    private record Kept(Log log, RestorePoint.Table table, boolean keepsColumns) {
+        /** Returns whether the migration has inserted or changed a row. */
         boolean isAffected(DatabaseVersion tip, byte[] key) {
             try {
                 byte[] after = row(tip.table(table.afterId()), key);
-                if (after == null) {
-                    return false;
-                }
-                byte[] before = row(tip.table(table.beforeId()), key);
-                // The undo would delete a newer row that equals an inserted one.
-                return before == null ? isReused : !(keepsColumns && Arrays.equals(before, after));
+                return after != null && !(keepsColumns && Arrays.equals(row(tip.table(table.beforeId()), key), after));
             } catch (TarnException e) {
                 FileErrors.requireDamage(e); // A damaged restore point must not fail the application's writes.
                 return true;
@@ -58,13 +105,21 @@ public final class ChangedKeys {
         }
     }
 
+    /** A key whose references the undo of a migration may restore. */
+    private record Parent(Log log, ReferencedColumns columns) {}
+
+    private record Watchers(List<Kept> kept, List<Parent> parents) {}
+
+    private record LogId(long migrationId, long id) {}
+
     private final IntSupplier positions;
 
     /** The rows by their positions. A stage outlasts the rollback of its sandbox, so its rows have negative ones. */
     private final TreeMap<Integer, Row> rows = new TreeMap<>();
 
-    /** The lists of {@link #points} that have room, by table ID. */
-    private final Map<Long, List<KeyList>> open = new HashMap<>();
+    // Derived from the points and the rows.
+    private final Map<Long, Watchers> watchers = new HashMap<>();
+    private final Map<LogId, Log> logs = new HashMap<>();
 
     private List<RestorePoint> points = List.of();
 
@@ -73,104 +128,150 @@ public final class ChangedKeys {
         this.positions = positions;
     }
 
-    /**
-     * Reports a locked key that a row is leaving for another. Requires a pin.
-     *
-     * @param key null if any row of the table may get another key
-     */
-    public void add(DatabaseVersion tip, long tableId, byte @Nullable [] key, Supplier<String> description) {
-        openLists(tip, tableId)
-                .removeIf(list -> !list.isReused
-                        && (key == null || list.isAffected(tip, key))
-                        && fill(list, description.get(), positions));
+    /** Returns the form of a row's key in a log. */
+    public static String keyOf(TableDef table, byte[] key) {
+        return KeyLog.encode(Partitions.qualify(key, table.id()));
     }
 
-    /** Reports an unused primary key that a row is taking. Requires a pin. */
-    public void addTaken(DatabaseVersion tip, TableDef table, byte[] key, boolean isOfStage) {
-        for (Iterator<KeyList> lists = openLists(tip, table.id()).iterator(); lists.hasNext(); ) {
-            KeyList list = lists.next();
-            if (list.isReused
-                    && list.isAffected(tip, key)
-                    && fill(list, RowText.key(table, key), isOfStage ? this::stagePosition : positions)) {
-                lists.remove();
+    /** Reports that a row is leaving its key for another, or its partition. */
+    public void onLeft(DatabaseVersion tip, TableDef table, byte[] key) {
+        for (Kept kept : watchersOf(tip, table).kept) {
+            if (kept.log.isOpen() && (kept.log.last(keyOf(table, key)) != null || kept.isAffected(tip, key))) {
+                kept.log.add(Kind.LEFT, keyOf(table, key), "", false);
             }
         }
     }
 
-    private int stagePosition() {
-        return -1 - rows.headMap(0).size();
-    }
-
-    @SuppressWarnings("ReferenceEquality") // A catalog shares the list until a restore point changes.
-    private List<KeyList> openLists(DatabaseVersion tip, long tableId) {
-        if (points != tip.catalog().restorePoints()) {
-            points = tip.catalog().restorePoints();
-            open.clear();
-        }
-        return open.computeIfAbsent(tableId, this::find);
-    }
-
-    private List<KeyList> find(long tableId) {
-        List<KeyList> found = new ArrayList<>();
-        for (RestorePoint point : points) {
-            for (RestorePoint.Table table : point.tables()) {
-                if (table.id() == tableId && point.before().object(tableId) != null) {
-                    boolean keepsColumns = RestorePoints.keepsColumns(point.before(), point.after(), tableId);
-                    found.add(new KeyList(point.migrationId(), table, keepsColumns, false));
-                    found.add(new KeyList(point.migrationId(), table, keepsColumns, true));
+    /**
+     * Reports that a row is taking an unused key.
+     *
+     * @param from the {@linkplain #keyOf key} that the row has left, or an empty string for a new row
+     */
+    public void onTaken(DatabaseVersion tip, TableDef table, byte[] key, String from, boolean isOfStage) {
+        for (Kept kept : watchersOf(tip, table).kept) {
+            Log log = kept.log;
+            if (log.isOpen()) {
+                String name = keyOf(table, key);
+                boolean isFollowed = log.last(from) != null;
+                if (isFollowed || log.last(name) != null || kept.isAffected(tip, key)) {
+                    log.add(Kind.TAKEN, name, isFollowed ? from : "", isOfStage);
                 }
             }
         }
-        found.removeIf(list -> (list.keepsColumns && list.table.beforeId() == list.table.afterId()) || isFull(list));
+    }
+
+    /** Reports that any row of a table may get another primary key. */
+    public void onRekeyed(DatabaseVersion tip, TableDef table) {
+        watchersOf(tip, table).kept.forEach(kept -> kept.log.add(new Change(kept.log.id, Kind.REKEYED), false));
+    }
+
+    /**
+     * Reports the update or the deletion of a row that may be referenced.
+     *
+     * @param oldRow returns the row's values by ordinal
+     * @param newRow null if the row leaves the table
+     */
+    public void onParentWritten(
+            DatabaseVersion tip,
+            TableDef table,
+            IntFunction<@Nullable Object> oldRow,
+            @Nullable IntFunction<@Nullable Object> newRow,
+            boolean isOfStage) {
+        for (Parent parent : watchersOf(tip, table).parents) {
+            if (!parent.log.isOpen()) {
+                continue;
+            }
+            Catalog before = parent.log.point.before();
+            List<Integer> ordinals = parent.columns.ordinalsIn(table, before);
+            if (ordinals == null) {
+                parent.log.add(new Change(parent.log.id, Kind.UNLISTED), isOfStage);
+                continue;
+            }
+            byte[] key = keyOf(parent, ordinals, oldRow);
+            if (key != null && (newRow == null || !Arrays.equals(key, keyOf(parent, ordinals, newRow)))) {
+                parent.log.add(Kind.LEFT, KeyLog.encode(key), "", isOfStage);
+            }
+        }
+    }
+
+    private static byte @Nullable [] keyOf(Parent parent, List<Integer> ordinals, IntFunction<@Nullable Object> row) {
+        @Nullable Object[] values = new @Nullable Object[ordinals.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = row.apply(ordinals.get(i));
+            if (values[i] == null) {
+                return null;
+            }
+        }
+        return parent.columns.codec(parent.log.point.before()).encode(values);
+    }
+
+    /**
+     * Reports that all rows of a table that may be referenced lose their values.
+     *
+     * @param ordinal the only column whose values change, or -1
+     */
+    public void onParentsReplaced(DatabaseVersion tip, TableDef table, int ordinal) {
+        for (Parent parent : watchersOf(tip, table).parents) {
+            List<Integer> ordinals = parent.columns.ordinalsIn(table, parent.log.point.before());
+            if (ordinal < 0 || ordinals == null || ordinals.contains(ordinal)) {
+                parent.log.add(new Change(parent.log.id, Kind.UNLISTED), false);
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A catalog shares the list until a restore point changes.
+    private Watchers watchersOf(DatabaseVersion tip, TableDef table) {
+        if (points != tip.catalog().restorePoints()) {
+            points = tip.catalog().restorePoints();
+            forgetLogs();
+        }
+        return watchers.computeIfAbsent(table.id(), this::find);
+    }
+
+    private void forgetLogs() {
+        watchers.clear();
+        logs.clear();
+    }
+
+    private Watchers find(long tableId) {
+        Watchers found = new Watchers(new ArrayList<>(), new ArrayList<>());
+        for (RestorePoint point : points) {
+            if (!(point.before().object(tableId) instanceof TableDef earlier)) {
+                continue;
+            }
+            for (RestorePoint.Table table : point.tables()) {
+                if (table.id() == tableId && point.after().object(tableId) instanceof TableDef later) {
+                    boolean keepsColumns = RestorePoints.keepsColumns(point.before(), point.after(), tableId);
+                    List<TableDef> levels = point.after().withAncestors(later);
+                    if (!keepsColumns || table.beforeId() != table.afterId() || levels.size() > 1) {
+                        found.kept.add(new Kept(
+                                log(point, levels.get(levels.size() - 1).id()), table, keepsColumns));
+                    }
+                }
+            }
+            for (ReferencedColumns columns : point.parents()) {
+                if (point.before().withAncestors(earlier).stream().anyMatch(level -> level.id() == columns.tableId())) {
+                    found.parents.add(new Parent(log(point, columns.logId()), columns));
+                }
+            }
+        }
         return found;
     }
 
-    /** Adds a row to a list unless it is there, and returns whether that has made the list full. */
-    private boolean fill(KeyList list, String description, IntSupplier position) {
-        Row row = new Row(list.migrationId, list.table.id(), abbreviate(description), list.isReused);
-        if (list.table.keys(list.isReused).contains(row.description()) || rows.containsValue(row)) {
-            return false;
-        }
-        rows.put(position.getAsInt(), row);
-        return isFull(list);
-    }
-
-    private boolean isFull(KeyList list) {
-        int count = list.table.keys(list.isReused).size();
-        for (Row row : rows.values()) {
-            if (row.migrationId() == list.migrationId
-                    && row.tableId() == list.table.id()
-                    && row.isReused() == list.isReused) {
-                count++;
-            }
-        }
-        return count >= (rows.size() < MAX_ROWS ? RestorePoint.MAX_CHANGED_KEYS : 1);
-    }
-
-    private static String abbreviate(String text) {
-        return text.length() <= MAX_DESCRIPTION_LENGTH
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, MAX_DESCRIPTION_LENGTH / 2)) + "...";
+    private Log log(RestorePoint point, long id) {
+        return logs.computeIfAbsent(new LogId(point.migrationId(), id), key -> new Log(point, id));
     }
 
     /** Rolls back the rows from a position on. */
     void truncate(int position) {
         while (!rows.isEmpty() && rows.lastKey() >= position) {
-            open.remove(rows.pollLastEntry().getValue().tableId());
+            rows.pollLastEntry();
+            forgetLogs();
         }
     }
 
-    /** Returns the changes of the transaction's commit with the rows. An undo returns keys to their earlier rows. */
+    /** Returns the changes of the transaction's commit with the rows. */
     Changes addTo(Changes changes) {
-        if (rows.isEmpty()) {
-            return changes;
-        }
-        boolean isUndo = changes.catalogChanges().stream()
-                .anyMatch(change -> change instanceof RecordMigration record
-                        && record.entry().undoneId() != 0);
-        List<Row> listed = rows.values().stream()
-                .filter(row -> !(isUndo && row.isReused()))
-                .toList();
-        return listed.isEmpty() ? changes : changes.with(new RecordChangedKeys(listed));
+        return rows.isEmpty() ? changes : changes.with(new RecordChangedKeys(List.copyOf(rows.values())));
     }
 }

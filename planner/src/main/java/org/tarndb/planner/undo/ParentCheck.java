@@ -1,0 +1,182 @@
+package org.tarndb.planner.undo;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.KeyLog;
+import org.tarndb.storage.catalog.Partitions;
+import org.tarndb.storage.catalog.ReferenceCodec;
+import org.tarndb.storage.catalog.ReferencedColumns;
+import org.tarndb.storage.catalog.RestorePoint;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.capture.MigrationLog;
+import org.tarndb.txn.ddl.MigrationEntry;
+
+/**
+ * The check that an undo restores no reference to a key which its row has left, and which is in use again. The foreign
+ * key itself finds those that are not in use. A call reads the referencing rows only if there is a new such key. Not
+ * thread-safe.
+ */
+final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
+    private final UndoneMigration migration;
+    private final Catalog before;
+    private final TableDef root;
+
+    /** The migrations whose undos have returned the rows to their keys. */
+    private final Set<Long> cancelled = new HashSet<>();
+
+    /** The keys to which the undo restores no reference. {@code UNLISTED} stands for all. */
+    private final Map<ReferencedColumns, Set<String>> unreferenced = new HashMap<>();
+
+    /** @param root a table before the migration */
+    ParentCheck(UndoneMigration migration, TableDef root) {
+        this.migration = migration;
+        this.before = migration.before();
+        this.root = root;
+        cancelled.add(migration.entry().id());
+        List<MigrationEntry> entries = MigrationLog.entries(migration.version());
+        for (MigrationEntry entry : entries) {
+            if (entry.csn() > migration.entry().csn() && UndoneMigration.undoInEffect(entries, entry) != 0) {
+                cancelled.add(entry.id());
+            }
+        }
+    }
+
+    /** Returns whether the undo may restore references in a table, given its changes, or null if it was dropped. */
+    static boolean isNeeded(UndoneMigration migration, TableDef table, @Nullable RowChanges rows) {
+        return !table.isPartitioned()
+                && migration.rows(table.id(), false) != null
+                && Lists.anyMatch(
+                        table.foreignKeys(),
+                        key -> migration.point().parents().contains(ReferencedColumns.of(key))
+                                && (rows == null || rows.hasDeleted || Lists.anyMatch(key.columns(), rows::restores)));
+    }
+
+    @Override
+    public void accept(DatabaseVersion version, Cancellation cancellation) {
+        RestorePoint point = migration.pointIn(version);
+        for (ReferencedColumns parent : point.parents()) {
+            Set<String> done = unreferenced.computeIfAbsent(parent, any -> new HashSet<>());
+            Set<String> keys = new HashSet<>();
+            boolean isIncomplete = !keepsPartitions(parent, version.catalog());
+            for (KeyLog.Change change : point.keyLog(parent.logId()).changes()) {
+                if (cancelled.contains(change.migrationId()) || done.contains(change.key())) {
+                    continue;
+                } else if (change.kind() != KeyLog.Kind.LEFT) {
+                    isIncomplete = true;
+                } else if (mayExist(parent, KeyLog.decode(change.key()), version)) {
+                    keys.add(change.key());
+                }
+            }
+            if (done.contains(KeyLog.Kind.UNLISTED.name()) || (keys.isEmpty() && !isIncomplete)) {
+                continue;
+            }
+            Set<String> found = findReferences(parent, isIncomplete ? key -> true : keys::contains, version, cancellation);
+            if (!found.isEmpty()) {
+                String name = before.requireTable(parent.tableId()).describe();
+                throw Conflicts.error(
+                                migration.refusal(
+                                        isIncomplete
+                                                ? "too many rows of " + name + " have lost their keys to tell whether "
+                                                        + root.describe() + " would reference the earlier ones"
+                                                : "restored rows of " + root.describe() + " would reference other rows of "
+                                                        + name + " than before"),
+                                found.stream()
+                                        .limit(isIncomplete ? Conflicts.LISTED_ROWS : found.size())
+                                        .toList())
+                        .withHint(KeyCheck.hint(KeyCheck.Scope.PARENTS));
+            }
+            done.addAll(isIncomplete ? Set.of(KeyLog.Kind.UNLISTED.name()) : keys);
+        }
+    }
+
+    /** Returns whether a referenced table still has the partitions that the migration has left it. */
+    private boolean keepsPartitions(ReferencedColumns parent, Catalog current) {
+        TableDef table = current.table(parent.tableId());
+        Catalog after = migration.after();
+        return table != null
+                && Lists.map(current.withPartitions(table), TableDef::id)
+                        .containsAll(Lists.map(after.withPartitions(after.requireTable(table.id())), TableDef::id));
+    }
+
+    /** Returns false if a version certainly has no row with a referenced key. */
+    private boolean mayExist(ReferencedColumns parent, byte[] key, DatabaseVersion version) {
+        TableDef table = version.catalog().table(parent.tableId());
+        List<Integer> ordinals = table == null ? null : parent.ordinalsIn(table, before);
+        if (table == null
+                || ordinals == null
+                || (parent.indexId() == ForeignKeyDef.PRIMARY_KEY
+                        ? !table.primaryKey().equals(ordinals)
+                        : table.index(parent.indexId()) == null)) {
+            return true;
+        }
+        Partitions.UniqueKey found =
+                Partitions.UniqueKey.of(table, parent.indexId(), key).inPartition(id -> version.catalog());
+        TableVersion data = version.table(found.table().id());
+        IndexEntries index = found.index();
+        if (data == null || index == null) {
+            return data != null && data.rows().get(found.key()) != null;
+        }
+        IndexVersion entries = data.index(index.index().id());
+        return entries == null
+                || entries.entries().cursor(KeyRange.prefix(found.key())).next();
+    }
+
+    /** Describes the selected keys to which the migration has removed a reference, unless its row has been deleted since. */
+    private Set<String> findReferences(
+            ReferencedColumns parent, Predicate<String> selected, DatabaseVersion version, Cancellation cancellation) {
+        Set<String> found = new LinkedHashSet<>();
+        for (TableDef table : before.withPartitions(root)) {
+            StoredRows old = table.isPartitioned() ? null : migration.rows(table.id(), false);
+            StoredRows migrated = migration.rows(table.id(), true);
+            TableVersion now = version.table(table.id());
+            for (ForeignKeyDef key : table.foreignKeys()) {
+                if (old == null || !ReferencedColumns.of(key).equals(parent)) {
+                    continue;
+                }
+                ReferenceCodec codec = new ReferenceCodec(table, key, parent.codec(before));
+                StoredRows base = migrated != null && RestorePoint.keepsColumns(key, table, migration.after())
+                        ? migrated
+                        : new StoredRows(table, TableVersion.empty());
+                DiffCursor<byte[]> change = base.changesSince(old, cancellation);
+                while (found.size() < KeyLog.MAX_WEIGHT && change.next()) {
+                    cancellation.throwIfCancelled();
+                    byte[] row = change.before();
+                    byte[] reference = row == null ? null : referenceOf(old, row, codec);
+                    if (row == null || reference == null || !selected.test(KeyLog.encode(reference))) {
+                        continue;
+                    }
+                    byte[] later = migrated == null ? null : migrated.get(change.key());
+                    if (migrated == null
+                            || later == null
+                            || (old.differs(row, migrated, later, key.columns())
+                                    && (now == null || now.rows().get(change.key()) != null))) {
+                        found.add(codec.describe(reference));
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    private static byte @Nullable [] referenceOf(StoredRows rows, byte[] row, ReferenceCodec codec) {
+        byte[] keyed = rows.data().largeValues().attach(rows.table(), row, ordinal -> rows.table().isKeyColumn(ordinal));
+        return codec.hasNull(keyed) ? null : codec.keyOf(keyed);
+    }
+}
