@@ -75,6 +75,18 @@ class TimeTravelTest {
     }
 
     @Test
+    void readsAddressesOfRewrittenAndDroppedPartitions() throws SQLException {
+        run(connection, "CREATE TABLE p (k int, v int) PARTITION BY LIST (k); CREATE TABLE p1 PARTITION OF p DEFAULT");
+        run(connection, "INSERT INTO p VALUES (1, 1)");
+        Object address = queryValue("SELECT ctid::text FROM p");
+        String query = "SELECT p.ctid::text FROM t JOIN p AS OF CSN " + csn() + " ON k = id";
+        for (String ddl : List.of("ALTER TABLE p ALTER v TYPE text", "DROP TABLE p1")) {
+            run(connection, ddl);
+            assertEquals(address, queryValue(query));
+        }
+    }
+
+    @Test
     void keepsAttributeAddedToNestedType() throws SQLException {
         run(connection, "CREATE TYPE part AS (i int); CREATE TYPE whole AS (p part); CREATE TABLE u (w whole)");
         String old = "u AS OF CSN " + csn();

@@ -60,6 +60,7 @@ public final class RowScope implements Scope {
      *     constant. They are NULL only if an outer join found no row.
      * @param rowType supplies the type of a whole-row value, or null for a record of the columns
      * @param domain the domain of a whole-row value, or null
+     * @param version the catalog of a base table that is read with AS OF, or null
      */
     public record Relation(
             @Nullable String name,
@@ -69,7 +70,21 @@ public final class RowScope implements Scope {
             List<OutputColumn> columns,
             List<Expr> hidden,
             Supplier<@Nullable SqlType> rowType,
-            DomainDef.@Nullable Use domain) {
+            DomainDef.@Nullable Use domain,
+            @Nullable Catalog version) {
+        /** Creates an item without AS OF. */
+        public Relation(
+                @Nullable String name,
+                @Nullable String schema,
+                @Nullable TableDef table,
+                @Nullable TableReference source,
+                List<OutputColumn> columns,
+                List<Expr> hidden,
+                Supplier<@Nullable SqlType> rowType,
+                DomainDef.@Nullable Use domain) {
+            this(name, schema, table, source, columns, hidden, rowType, domain, null);
+        }
+
         /** Creates an item whose whole row has no domain. */
         public Relation(
                 @Nullable String name,
@@ -215,6 +230,23 @@ public final class RowScope implements Scope {
                         false);
     }
 
+    /** Records that the scope's only table is read with AS OF. */
+    public void setVersion(Catalog version) {
+        Relation item = relations.get(0);
+        relations.set(
+                0,
+                new Relation(
+                        item.name,
+                        item.schema,
+                        item.table,
+                        item.source,
+                        item.columns,
+                        item.hidden,
+                        item.rowType,
+                        item.domain,
+                        version));
+    }
+
     /** Returns the encoded key and row that follow the columns in a scan. */
     static List<Expr> hiddenColumnsOf(TableDef table) {
         int count = table.columns().size();
@@ -325,7 +357,8 @@ public final class RowScope implements Scope {
                             shiftColumns(item, offset, nullExtended, shiftColumn),
                             Lists.map(item.hidden, shift),
                             item.rowType,
-                            item.domain),
+                            item.domain,
+                            item.version),
                     true);
         }
         width = offset + side.width;
@@ -488,7 +521,7 @@ public final class RowScope implements Scope {
                     : tableColumn(
                             "ctid",
                             table.isPartitioned()
-                                    ? new PartitionValue(PartitionValue.Kind.CTID, item.hidden)
+                                    ? new PartitionValue(PartitionValue.Kind.CTID, item.hidden, item.version)
                                     : new RowAddress(table.layout(), item.hidden.get(0), item.hidden.get(1)),
                             origin);
         }
@@ -502,7 +535,9 @@ public final class RowScope implements Scope {
         }
         if (table != null && table.isPartitioned()) {
             return tableColumn(
-                    "tableoid", new PartitionValue(PartitionValue.Kind.TABLEOID, item.hidden.subList(0, 1)), origin);
+                    "tableoid",
+                    new PartitionValue(PartitionValue.Kind.TABLEOID, item.hidden.subList(0, 1), null),
+                    origin);
         }
         Expr oid = new Literal(
                 SqlType.OID,

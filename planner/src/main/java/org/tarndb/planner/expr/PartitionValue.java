@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowAddresses;
@@ -16,8 +17,10 @@ import org.tarndb.storage.type.TypeOids;
  * A value that involves the {@linkplain Partitions#qualify qualified key} of a row of a partitioned table.
  *
  * @param children the operands that the kind lists
+ * @param version the catalog with the partitions of a table that is read with AS OF, or null
  */
-public record PartitionValue(Kind kind, List<Expr> children) implements CompositeExpr {
+public record PartitionValue(
+        Kind kind, List<Expr> children, @Nullable Catalog version) implements CompositeExpr {
     /** The value to compute. */
     public enum Kind {
         /** The qualified key, from the row's key and the ID of its partition. */
@@ -30,7 +33,7 @@ public record PartitionValue(Kind kind, List<Expr> children) implements Composit
 
     /** Returns the qualified key for a key of a partition. */
     public static Expr key(Expr rowKey, TableDef partition) {
-        return new PartitionValue(Kind.KEY, List.of(rowKey, new Literal(SqlType.BIGINT, partition.id())));
+        return new PartitionValue(Kind.KEY, List.of(rowKey, new Literal(SqlType.BIGINT, partition.id())), null);
     }
 
     @Override
@@ -45,7 +48,7 @@ public record PartitionValue(Kind kind, List<Expr> children) implements Composit
 
     @Override
     public Expr withChildren(List<Expr> changed) {
-        return new PartitionValue(kind, changed);
+        return new PartitionValue(kind, changed, version);
     }
 
     @Override
@@ -62,8 +65,10 @@ public record PartitionValue(Kind kind, List<Expr> children) implements Composit
             case KEY -> Partitions.qualify(key, (Long) last);
             case TABLEOID -> TypeOids.ofObject(Partitions.partitionId(key));
             case CTID -> {
-                TableDef partition =
-                        context.session().services().catalog().catalog().table(Partitions.partitionId(key));
+                Catalog catalog = version != null
+                        ? version
+                        : context.session().services().catalog().catalog();
+                TableDef partition = catalog.table(Partitions.partitionId(key));
                 yield partition == null
                         ? null
                         : RowAddresses.of(partition.layout(), Partitions.rowKey(key), (byte[]) last);

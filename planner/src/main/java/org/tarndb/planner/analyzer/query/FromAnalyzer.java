@@ -267,6 +267,9 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
     }
 
     private FromItem scan(TableDef table, @Nullable AsOfVersion version, RowScope row) {
+        if (version != null) {
+            row.setVersion(version.catalog());
+        }
         BindContext context = environment.context();
         RowPolicies policies = context.policiesOf(table, environment.compilation());
         context.privileges()
