@@ -1,5 +1,5 @@
 -- The contents of the checkpoint and of the backup. FormatCompatibilityTest describes the syntax.
--- These scripts cover only reused keys and the entries of undos. The test needs the other objects.
+-- These scripts cover only the key logs and the entries of undos. The test needs the other objects.
 /*tarn SET DATABASE restore_point_retention '36500 days' */;
 CREATE USER format_user;
 CREATE TABLE referencing (id int PRIMARY KEY);
@@ -18,6 +18,17 @@ ALTER TABLE rekeyed DROP dropped;
 RESET application_name;
 DELETE FROM rekeyed;
 INSERT INTO rekeyed VALUES (1);
+
+CREATE TABLE returned (id int PRIMARY KEY, dropped text);
+CREATE TABLE child (parent int REFERENCES returned);
+INSERT INTO returned VALUES (1, 'a');
+INSERT INTO child VALUES (1);
+/*tarn SET online_ddl = prefer */;
+SET application_name = 'referencing';
+DO $$ BEGIN ALTER TABLE returned DROP dropped; DROP TABLE child; END $$;
+/*tarn SET online_ddl = off */;
+RESET application_name;
+UPDATE returned SET id = 2;
 
 CREATE TABLE undone AS SELECT 1 AS id;
 /*tarn SET online_ddl = prefer */;

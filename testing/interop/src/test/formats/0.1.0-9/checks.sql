@@ -10,7 +10,15 @@ DECLARE detail text; BEGIN
     WHEN object_not_in_prerequisite_state THEN GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL; RETURN detail; END
 $$ */;
 /*tarn SELECT reused_keys() */;
-/*postgresql SELECT 'The rows include (id)=(1), (id)=(2).' */;
+/*postgresql SELECT 'The rows include (1), (2).' */;
+/*tarn CREATE FUNCTION replaced_parents() RETURNS text LANGUAGE plpgsql AS $$
+DECLARE detail text; BEGIN
+    PERFORM tarn_undo_check_keys(id, 'public.returned', 'moved'), tarn_undo_check_keys(id, 'public.child', 'parents')
+        FROM information_schema.tarn_migrations WHERE application_name = 'referencing'; RETURN 'none'; EXCEPTION
+    WHEN object_not_in_prerequisite_state THEN GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL; RETURN detail; END
+$$ */;
+/*tarn SELECT replaced_parents() */;
+/*postgresql SELECT 'The rows include (parent)=(1).' */;
 /*tarn CREATE FUNCTION is_undone() RETURNS boolean LANGUAGE plpgsql AS $$ BEGIN
     PERFORM tarn_undo_start(id, '{}') FROM information_schema.tarn_migrations
         WHERE application_name = 'undone'; RETURN false; EXCEPTION

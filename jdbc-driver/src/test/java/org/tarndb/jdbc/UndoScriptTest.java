@@ -161,7 +161,7 @@ class UndoScriptTest {
             UPDATE t SET c = 0 | UPDATE t SET id = 1300, a = 'n', b = 0 WHERE id = 2 | 55000 | (1300)
             UPDATE t SET a = 'x', b = 0, c = 0 | UPDATE t SET id = 3 - id WHERE id < 3 | 55000 | (2) -> (id)=(1)
             UPDATE t SET c = 0 | INSERT INTO t VALUES (2, 'n') ON CONFLICT (id) DO UPDATE SET id = 0, b = 0 | 55000 | (0)
-            UPDATE t SET c = 0 | UPDATE t SET id = -id, b = 0 | 55000 | (-10).
+            UPDATE t SET c = 0 | UPDATE t SET id = -id, b = 0 | 55000 | (id)=(10).
             UPDATE t SET c = 0 | UPDATE t SET id = id - 1 WHERE id < 3 | 55000 | (1)
             CREATE TABLE u AS TABLE t | UPDATE u SET c = 0 WHERE id = 2 | 55000 | (2,a2,2.5,0)
             CREATE TABLE u AS TABLE t | DELETE FROM u WHERE id = 2 | 55000 | (2,a2,2.5,2)
@@ -325,11 +325,13 @@ class UndoScriptTest {
 
     /** Creates table u with three rows, partitioned or not. */
     private void createSmallTable(boolean isPartitioned) throws SQLException {
-        run(writer, "CREATE TABLE u (id int PRIMARY KEY, name text NOT NULL DEFAULT 'x', price numeric(6, 2))"
-                + (isPartitioned
-                        ? " PARTITION BY RANGE (id); CREATE TABLE u1 PARTITION OF u FOR VALUES FROM (0) TO (3);"
-                                + " CREATE TABLE u2 PARTITION OF u DEFAULT"
-                        : ""));
+        run(
+                writer,
+                "CREATE TABLE u (id int PRIMARY KEY, name text NOT NULL DEFAULT 'x', price numeric(6, 2))"
+                        + (isPartitioned
+                                ? " PARTITION BY RANGE (id); CREATE TABLE u1 PARTITION OF u FOR VALUES FROM (0) TO (3);"
+                                        + " CREATE TABLE u2 PARTITION OF u DEFAULT"
+                                : ""));
         run(writer, "INSERT INTO u VALUES (1, 'a', 10.49), (2, 'b', 20.25), (3, 'c', 30)");
     }
 
@@ -343,7 +345,9 @@ class UndoScriptTest {
             if (step.startsWith("M ")) {
                 migrate(step.substring(2));
             } else if (step.startsWith("UNDO ")) {
-                run(session, query("SELECT tarn_undo(" + step.substring(5) + ")").get(0));
+                run(
+                        session,
+                        query("SELECT tarn_undo(" + step.substring(5) + ")").get(0));
             } else if (step.equals("RESTART")) {
                 close();
                 open();
@@ -398,6 +402,7 @@ class UndoScriptTest {
                 | (1,a,10.49) (2,n,0.00) (3,c,30.00)
             false | M UPDATE u SET price = 0 / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'n', 0) \
                 / M UPDATE u SET id = id + 100 / UNDO 2 | (1,a,10.49) (2,n,0.00) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / M UPDATE u SET id = id + 100 / UNDO 2 / UNDO 3 | !later migration
             false | M UPDATE u SET price = 0 / M DROP TABLE u / UNDO 2 | !has dropped one of its tables
             """)
     void followsRowsThroughKeyChanges(boolean isPartitioned, String history, String expected) throws SQLException {
@@ -412,6 +417,11 @@ class UndoScriptTest {
             M UPDATE u SET p = 1 / DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n') | !(p)=(2).
             M DROP TABLE u / UPDATE t SET id = 3 - id WHERE id < 3 | !(p)=(1), (p)=(2).
             M DELETE FROM u WHERE id = 2 / UPDATE t SET c = 7 - c WHERE c IN (3, 4) | !(c)=(4).
+            M DROP TABLE u / M DELETE FROM t WHERE id < 1100 AND id <> 1 / INSERT INTO t VALUES (2, 'n') | !too many
+            M DROP TABLE u / DELETE FROM t WHERE id = 2 ONLINE / INSERT INTO t VALUES (2, 'n') | !(p)=(2)
+            M DROP TABLE u / M ALTER TABLE t ADD d int; DELETE FROM t WHERE id = 2 / INSERT INTO t VALUES (2, 'n') | !(p)=(2)
+            M DROP TABLE u / ALTER TABLE t DROP CONSTRAINT t_c_key / UPDATE t SET c = 7 - c WHERE c IN (3, 4) ONLINE \
+                / ALTER TABLE t ADD UNIQUE (c) | !(c)=(4)
             M DROP TABLE u / TRUNCATE t; INSERT INTO t VALUES (1, 'n', 0, 3), (2, 'n', 0, 4) | !too many
             M DROP TABLE u / ALTER TABLE t ALTER id TYPE int USING 1201 - id | !too many
             M DELETE FROM u WHERE id = 2 / DELETE FROM t WHERE id > 100 | !too many
@@ -431,15 +441,44 @@ class UndoScriptTest {
 
     @Test
     void findsParentThatIsReplacedDuringUndo() throws SQLException {
+        run(writer, "CREATE TABLE u (id int REFERENCES t); INSERT INTO u VALUES (1), (2)");
+        migrate("DELETE FROM u");
+        assertFails("55000", "(id)=(2).", () -> undo("DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 'n')"));
+    }
+
+    @Test
+    void omitsRowOfReplacedParentAfterEdit() throws SQLException {
         run(writer, """
                 CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p DEFAULT;
                 CREATE TABLE u (id int REFERENCES p) PARTITION BY LIST (id); CREATE TABLE u1 PARTITION OF u DEFAULT;
                 INSERT INTO p VALUES (1), (2); INSERT INTO u VALUES (1), (2)""");
         migrate("DELETE FROM u");
-        assertFails("55000", "(id)=(2).", () -> undo("DELETE FROM p WHERE id = 2; INSERT INTO p VALUES (2)"));
+        String script = script();
+        run(writer, "DELETE FROM p WHERE id = 2; INSERT INTO p VALUES (2)");
+        assertFails("55000", "(id)=(2).", () -> run(session, script));
+        run(session, "ROLLBACK");
         String edited = script().replaceFirst("SELECT tarn_undo_check_keys.*'parents'.*", "");
         run(session, edited.replaceFirst("INSERT INTO public[^;]*", "$0 AND b.id <> 2"));
         assertEquals(List.of("1"), query("TABLE u"));
+    }
+
+    @Test
+    void followsParentToItsNewKeyAfterEdit() throws SQLException {
+        run(writer, "CREATE TABLE u (p int REFERENCES t ON UPDATE CASCADE); INSERT INTO u VALUES (1), (2)");
+        assertUndo("M DELETE FROM u / UPDATE t SET id = 0 WHERE id = 2; INSERT INTO t VALUES (2, 'n')", "!'parents'");
+        run(
+                session,
+                script().replaceFirst("SELECT tarn_undo_check_keys.*'parents'.*", "")
+                        .replace("SELECT b.p", "SELECT CASE b.p WHEN 2 THEN 0 ELSE b.p END"));
+        assertEquals(List.of("0", "1"), query("SELECT p FROM u ORDER BY p"));
+    }
+
+    @Test
+    void pairsRowsWithDeferrableKeyByHiddenId() throws SQLException {
+        run(writer, "CREATE TABLE u (id int PRIMARY KEY DEFERRABLE, v int); INSERT INTO u VALUES (1, 1), (2, 2)");
+        assertUndo(
+                "M UPDATE u SET v = 0 / UPDATE u SET id = 9 WHERE id = 1 / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 0)",
+                "(2,0) (9,1)");
     }
 
     @Test

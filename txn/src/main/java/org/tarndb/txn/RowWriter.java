@@ -15,7 +15,6 @@ import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.RowConversion;
-import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;

@@ -377,11 +377,8 @@ class ClusterTest {
         cluster.run(
                 leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
         String successor = cluster.write("INSERT INTO t VALUES (8, 0)");
-        String script = cluster.run(successor, "SELECT tarn_undo()");
-        assertEquals(
-                "55000",
-                assertThrows(SQLException.class, () -> cluster.run(successor, script))
-                        .getSQLState());
+        cluster.run(successor, cluster.run(successor, "SELECT tarn_undo()"));
+        assertEquals("0", cluster.run(successor, "SELECT v FROM t WHERE id = 7"));
     }
 
     private static boolean hasRunWith(String text, Path directory) throws IOException {

@@ -101,11 +101,18 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     }
 
     @Override
-    public void checkUndoKeys(long migrationId, String table, String rows, List<String> newerKeys, EvaluationContext context) {
+    public void checkUndoKeys(
+            long migrationId, String table, String rows, List<String> newerKeys, EvaluationContext context) {
         try (Pin pin = engine.database().stores().pin()) {
             checkUntilCommit(
                     List.of(migrationId, table, rows),
-                    KeyCheck.of(UndoneMigration.find(engine.database(), migrationId), table, rows, newerKeys, user(context), context.cancellation()),
+                    KeyCheck.of(
+                            UndoneMigration.find(engine.database(), migrationId),
+                            table,
+                            rows,
+                            newerKeys,
+                            user(context),
+                            context.cancellation()),
                     context);
         }
     }

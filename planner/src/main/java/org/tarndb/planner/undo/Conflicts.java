@@ -94,7 +94,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         add(
                 rows.after,
                 current(rows.after),
-rows.isNewer(migration, rows.after),
+                rows.isNewer(migration, rows.after),
                 describe(rows.before, column) + " is NOT NULL, but newer rows have no value for it",
                 "To give them one, delete the next statement, and add an UPDATE before the NOT NULL constraint.");
     }

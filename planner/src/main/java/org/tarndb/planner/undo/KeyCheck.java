@@ -81,7 +81,12 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
      * @param newerKeys descriptions of the keys whose rows the script treats as newer ones
      */
     public static BiConsumer<DatabaseVersion, Cancellation> of(
-            UndoneMigration migration, String name, String selection, List<String> newerKeys, Authorizer user, Cancellation cancellation) {
+            UndoneMigration migration,
+            String name,
+            String selection,
+            List<String> newerKeys,
+            Authorizer user,
+            Cancellation cancellation) {
         Scope scope = Arrays.stream(Scope.values())
                 .filter(value -> value.name().equalsIgnoreCase(selection))
                 .findFirst()
@@ -99,7 +104,8 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                 : new KeyCheck(migration, root, scope, newerKeys, cancellation);
     }
 
-    private KeyCheck(UndoneMigration migration, TableDef root, Scope scope, List<String> newerKeys, Cancellation cancellation) {
+    private KeyCheck(
+            UndoneMigration migration, TableDef root, Scope scope, List<String> newerKeys, Cancellation cancellation) {
         this.migration = migration;
         this.root = root;
         this.scope = scope;
@@ -117,6 +123,12 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     /** Throws OBJECT_NOT_IN_STATE if the writes up to a version make the undo ambiguous. */
     @Override
     public void accept(DatabaseVersion version, Cancellation cancellation) {
+        if (scope != Scope.NEW && version.catalog().table(root.id()) == null) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            migration.refusal(root.describe() + " has been dropped since"))
+                    .withDetail("The key changes of a table that has replaced it are unknown.");
+        }
         KeyHistory.State keys = history.at(version);
         List<String> rows = switch (scope) {
             case MOVED -> keys.moved;
@@ -124,12 +136,14 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             default -> findWrites(version, keys.reused, cancellation);
         };
         if (!rows.isEmpty()) {
-            throw Conflicts.error(migration.refusal(problem(root, scope)), listed(rows)).withHint(hint(scope));
+            throw Conflicts.error(migration.refusal(problem(root, scope)), listed(rows))
+                    .withHint(hint(scope));
         }
         if (keys.isIncomplete && (scope == Scope.MOVED || scope == Scope.REUSED)) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
-                            migration.refusal("too many keys of " + root.describe() + " have been changed or reused since"))
+                            migration.refusal(
+                                    "too many keys of " + root.describe() + " have been changed or reused since"))
                     .withDetail("The restore point cannot tell all newer rows from earlier ones.")
                     .withHint("Repair the rows with AS OF CSN. To pair them by their keys anyway, delete the script's"
                             + " checks that name 'moved' and 'reused'.");
@@ -170,15 +184,18 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         String check = "the script's check that names '" + scope.name().toLowerCase(Locale.ROOT) + "'";
         return switch (scope) {
             case MOVED ->
-                "Give the rows their earlier keys, and generate the script again. To leave them as they are, delete " + check + ".";
+                "Give the rows their earlier keys, and generate the script again. To leave them as they are, delete "
+                        + check + ".";
             case REUSED -> "To treat them as the earlier rows, delete " + check + ".";
             case PARENTS ->
-                "To accept the rows that now have these keys, delete " + check + ". To omit the references, also exclude"
-                        + " them from the script's INSERT or UPDATE.";
+                "To accept the rows that now have these keys, delete " + check
+                        + ". To omit the references, also exclude" + " them from the script's INSERT or UPDATE.";
             case NEW ->
-                "To discard the writes, delete " + check + ". To keep the table, also rename it instead of dropping it.";
+                "To discard the writes, delete " + check
+                        + ". To keep the table, also rename it instead of dropping it.";
             default ->
-                "To pair the rows by their keys anyway, delete " + check + ". If the migration has changed a row's key, the"
+                "To pair the rows by their keys anyway, delete " + check
+                        + ". If the migration has changed a row's key, the"
                         + " row then returns under its earlier key even if it has been deleted, and an updated row also stays"
                         + " under its later key. Correct these rows afterward.";
         };

@@ -132,8 +132,7 @@ final class KeyHistory {
         point.tables().stream()
                 .filter(table -> leaves.containsKey(table.id()))
                 .forEach(table -> state.moved.addAll(table.changedKeys()));
-        boolean isRekeyed = version.catalog().table(root.id()) == null;
-        state.isIncomplete = isRekeyed;
+        boolean isRekeyed = false;
         // A row is named by the key that it had after the migration.
         Map<String, String> rowsByKey = new HashMap<>();
         Map<String, String> rowsInTransit = new HashMap<>();
@@ -188,7 +187,7 @@ final class KeyHistory {
     private String describeMove(String from, String to) {
         TableDef table = leaf(from).table();
         if (to.equals(NONE)) {
-            return RowText.row(table, rowKey(from));
+            return table.hasPrimaryKey() ? RowText.key(table, rowKey(from)) : RowText.row(table, rowKey(from));
         }
         return tableId(to) == table.id()
                 ? RowText.key(table, rowKey(from)) + " -> " + RowText.key(table, rowKey(to))

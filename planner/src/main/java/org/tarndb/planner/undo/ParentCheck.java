@@ -87,16 +87,18 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             if (done.contains(KeyLog.Kind.UNLISTED.name()) || (keys.isEmpty() && !isIncomplete)) {
                 continue;
             }
-            Set<String> found = findReferences(parent, isIncomplete ? key -> true : keys::contains, version, cancellation);
+            Set<String> found =
+                    findReferences(parent, isIncomplete ? key -> true : keys::contains, version, cancellation);
             if (!found.isEmpty()) {
                 String name = before.requireTable(parent.tableId()).describe();
                 throw Conflicts.error(
                                 migration.refusal(
                                         isIncomplete
-                                                ? "too many rows of " + name + " have lost their keys to tell whether "
-                                                        + root.describe() + " would reference the earlier ones"
-                                                : "restored rows of " + root.describe() + " would reference other rows of "
-                                                        + name + " than before"),
+                                                ? "too many keys of " + name
+                                                        + " may have changed to tell whether restored rows of "
+                                                        + root.describe() + " would have their earlier parents"
+                                                : "restored rows of " + root.describe()
+                                                        + " would reference other rows of " + name + " than before"),
                                 found.stream()
                                         .limit(isIncomplete ? Conflicts.LISTED_ROWS : found.size())
                                         .toList())
@@ -176,7 +178,9 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     }
 
     private static byte @Nullable [] referenceOf(StoredRows rows, byte[] row, ReferenceCodec codec) {
-        byte[] keyed = rows.data().largeValues().attach(rows.table(), row, ordinal -> rows.table().isKeyColumn(ordinal));
+        byte[] keyed = rows.data()
+                .largeValues()
+                .attach(rows.table(), row, ordinal -> rows.table().isKeyColumn(ordinal));
         return codec.hasNull(keyed) ? null : codec.keyOf(keyed);
     }
 }

@@ -89,7 +89,7 @@ final class RowChanges {
                 && Lists.allMatch(Lists.range(before.primaryKey().size()), part -> {
                     SqlType from = before.layout().type(before.primaryKey().get(part));
                     SqlType to = after.layout().type(after.primaryKey().get(part));
-return ReferencedColumns.areAlike(from, to);
+                    return ReferencedColumns.areAlike(from, to);
                 });
     }
 
@@ -217,7 +217,8 @@ return ReferencedColumns.areAlike(from, to);
         return Conflicts.sameKey("t", current, alias, version)
                 + (reusedKeys.isEmpty()
                         ? ""
-                        : " AND " + tuple(Values.key(alias, version)) + " NOT IN (" + String.join(", ", reusedKeys) + ")");
+                        : " AND " + tuple(Values.key(alias, version)) + " NOT IN (" + String.join(", ", reusedKeys)
+                                + ")");
     }
 
     /** Returns the condition that the current row {@code t} has no values from before the migration. */

@@ -35,9 +35,13 @@ record StoredRows(TableDef table, TableVersion data) {
 
     /** Returns whether a later version of a row has changed or dropped a stored value. */
     boolean differs(byte[] row, StoredRows later, byte[] laterRow) {
-        return differs(row, later, laterRow, Lists.filter(
-                Lists.range(table.columns().size()),
-                ordinal -> !table.columns().get(ordinal).isGenerated()));
+        return differs(
+                row,
+                later,
+                laterRow,
+                Lists.filter(
+                        Lists.range(table.columns().size()),
+                        ordinal -> !table.columns().get(ordinal).isGenerated()));
     }
 
     boolean differs(byte[] row, StoredRows later, byte[] laterRow, List<Integer> ordinals) {

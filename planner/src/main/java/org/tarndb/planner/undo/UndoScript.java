@@ -308,7 +308,9 @@ public final class UndoScript {
                     .toList();
             for (KeyCheck.Scope scope : RowChanges.keyChecks(leaves)) {
                 conflicts.ofKeys(
-                        table, scope, scope == KeyCheck.Scope.REUSED ? excludeReused(table, leaves, cancellation) : List.of());
+                        table,
+                        scope,
+                        scope == KeyCheck.Scope.REUSED ? excludeReused(table, leaves, cancellation) : List.of());
             }
         }
         for (TableDef table : before.tables()) {

@@ -310,16 +310,19 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
             // Such a table's rows have other IDs after an undo.
             boolean isUndone = undoneBy(entries, later.migrationId()) != 0
                     ? inEffect.stream().anyMatch(other -> other.migrationId() == undoneBy(entries, later.migrationId()))
-                    : entries.stream().anyMatch(other -> other.id() == later.migrationId() && undoInEffect(entries, other) != 0);
+                    : entries.stream()
+                            .anyMatch(other -> other.id() == later.migrationId() && undoInEffect(entries, other) != 0);
             throw isUndone
                     ? new TarnException(
                                     ErrorCode.OBJECT_NOT_IN_STATE,
-                                    refusal("a later migration has dropped one of its tables, or written one without a primary key"))
+                                    refusal(
+                                            "a later migration has dropped one of its tables, or written one without a primary key"))
                             .withDetail("The undo of that migration has not restored the identity of the rows.")
                             .withHint("Repair the rows with AS OF CSN " + (point.csn() - 1) + ".")
                     : new TarnException(
                                     ErrorCode.OBJECT_NOT_IN_STATE,
-                                    refusal("the later migration " + later.migrationId() + " has changed the same tables"))
+                                    refusal("the later migration " + later.migrationId()
+                                            + " has changed the same tables"))
                             .withHint("Undo that migration first.");
         }
     }

@@ -193,7 +193,8 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
             }
             followRows(now.moves.subList(after.moves.size(), now.moves.size()), before, after);
             for (int number : union(before.tables, after.tables, now.tables)) {
-                Table table = mergeTable(number, before.tables.get(number), after.tables.get(number), now.tables.get(number));
+                Table table =
+                        mergeTable(number, before.tables.get(number), after.tables.get(number), now.tables.get(number));
                 if (table != null) {
                     result.tables.put(number, table.copy(table.name()));
                 }
@@ -242,7 +243,8 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
             });
         }
 
-        private @Nullable Table mergeTable(int table, @Nullable Table before, @Nullable Table after, @Nullable Table now) {
+        private @Nullable Table mergeTable(
+                int table, @Nullable Table before, @Nullable Table after, @Nullable Table now) {
             if (before == null && after != null && now != null && !after.equals(now)) {
                 require(after.rows().entrySet().containsAll(now.rows().entrySet()), "a new table has later writes");
                 doubts.add("a new table has only lost rows");
@@ -269,7 +271,10 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
                 doubts.add("a row may have got another key");
             }
             for (int key : union(before.rows(), now.rows())) {
-                put(merged.rows(), key, mergeRow(key, reused.contains(new Key(table, key)), before, after, now, merged));
+                put(
+                        merged.rows(),
+                        key,
+                        mergeRow(key, reused.contains(new Key(table, key)), before, after, now, merged));
             }
             return merged;
         }
@@ -290,9 +295,11 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
             return before;
         }
 
-        private @Nullable Map<Integer, String> mergeRow(int key, boolean isReused, Table before, Table after, Table now, Table merged) {
-            boolean isNewer = isReused && !(Objects.equals(before.rows().get(key), after.rows().get(key))
-                    && before.columns().equals(after.columns()));
+        private @Nullable Map<Integer, String> mergeRow(
+                int key, boolean isReused, Table before, Table after, Table now, Table merged) {
+            boolean isNewer = isReused
+                    && !(Objects.equals(before.rows().get(key), after.rows().get(key))
+                            && before.columns().equals(after.columns()));
             Map<Integer, String> oldRow = isNewer ? null : before.rows().get(key);
             Map<Integer, String> newRow = isNewer ? null : after.rows().get(key);
             Map<Integer, String> row = now.rows().get(key);

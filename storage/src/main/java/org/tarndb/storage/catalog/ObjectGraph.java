@@ -45,9 +45,12 @@ record ObjectGraph(
                             .toArray(),
                     points.stream()
                             .flatMap(point -> point.parents().stream()
-                                    .flatMap(parent -> point.before()
-                                            .withPartitions(point.before().requireTable(parent.tableId()))
-                                            .stream()))
+                                    .flatMap(
+                                            parent -> point
+                                                    .before()
+                                                    .withPartitions(
+                                                            point.before().requireTable(parent.tableId()))
+                                                    .stream()))
                             .mapToLong(TableDef::id)
                             .sorted()
                             .toArray());

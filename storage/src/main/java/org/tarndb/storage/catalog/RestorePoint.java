@@ -65,7 +65,7 @@ public record RestorePoint(
             @Stored(6) List<Table> tables,
             @Stored(7) long userId,
             @Stored(8) Loss loss,
-@Stored(9) List<KeyLog.Change> keyChanges) {}
+            @Stored(9) List<KeyLog.Change> keyChanges) {}
 
     public RestorePoint {
         tables = List.copyOf(tables);
@@ -73,9 +73,25 @@ public record RestorePoint(
 
     /** Creates a restore point with empty logs. */
     public RestorePoint(
-            long migrationId, long userId, Loss loss, long csn, long micros, Catalog before, Catalog after, List<Table> tables) {
-        this(migrationId, userId, loss, csn, micros, before, after, tables,
-                loss == Loss.NONE ? List.of() : parentsOf(before, after, tables), Map.of());
+            long migrationId,
+            long userId,
+            Loss loss,
+            long csn,
+            long micros,
+            Catalog before,
+            Catalog after,
+            List<Table> tables) {
+        this(
+                migrationId,
+                userId,
+                loss,
+                csn,
+                micros,
+                before,
+                after,
+                tables,
+                loss == Loss.NONE ? List.of() : parentsOf(before, after, tables),
+                Map.of());
     }
 
     private RestorePoint withLogs(List<KeyLog.Change> stored) {
@@ -116,7 +132,9 @@ public record RestorePoint(
                 && key.columns().stream().allMatch(old -> {
                     int ordinal = later.ordinalOfSameColumn(table, old);
                     return ordinal >= 0
-                            && later.layout().type(ordinal).equals(table.layout().type(old));
+                            && later.layout()
+                                    .type(ordinal)
+                                    .equals(table.layout().type(old));
                 });
     }
 
@@ -147,7 +165,8 @@ public record RestorePoint(
                         table.id,
                         table.beforeId,
                         table.afterId,
-                        Stream.concat(table.changedKeys.stream(), Stream.of(row)).toList())
+                        Stream.concat(table.changedKeys.stream(), Stream.of(row))
+                                .toList())
                 : table);
         return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, changed, parents, keyLogs);
     }
@@ -168,7 +187,9 @@ public record RestorePoint(
                     point.tables,
                     point.userId,
                     point.loss,
-point.keyLogs.values().stream().flatMap(log -> log.changes().stream()).toList()));
+                    point.keyLogs.values().stream()
+                            .flatMap(log -> log.changes().stream())
+                            .toList()));
             newer = point.before;
         }
         return stored;
@@ -183,14 +204,15 @@ point.keyLogs.values().stream().flatMap(log -> log.changes().stream()).toList())
             points.add(
                     0,
                     new RestorePoint(
-                            point.migrationId,
-                            point.userId,
-                            point.loss,
-                            point.csn,
-                            point.micros,
-                            newer,
-                            after,
-                            point.tables).withLogs(point.keyChanges));
+                                    point.migrationId,
+                                    point.userId,
+                                    point.loss,
+                                    point.csn,
+                                    point.micros,
+                                    newer,
+                                    after,
+                                    point.tables)
+                            .withLogs(point.keyChanges));
         }
         return points;
     }

@@ -283,7 +283,9 @@ final class TableEditor {
                 transaction.changedKeys().onRekeyed(statement.tip(), table);
             }
         }
-        if (changed != null && !step.preservesValues() && statement.tip().catalog().isParentInRestorePoint(table.id())) {
+        if (changed != null
+                && !step.preservesValues()
+                && statement.tip().catalog().isParentInRestorePoint(table.id())) {
             transaction.changedKeys().onParentsReplaced(statement.tip(), table, changed.ordinal());
         }
         if (!step.after().rowChecks().isEmpty()) {

@@ -126,8 +126,8 @@ public final class RestorePoints {
         List<RestorePoint.Table> tables = new ArrayList<>();
         for (long id : kept) {
             long beforeId = ids.getAsLong();
-            tables.add(new RestorePoint.Table(
-                    id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of()));
+            tables.add(
+                    new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of()));
         }
         return tables;
     }

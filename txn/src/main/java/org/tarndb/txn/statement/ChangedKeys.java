@@ -73,17 +73,20 @@ public final class ChangedKeys {
         }
 
         void add(Kind kind, String key, String from, boolean isOfStage) {
-            Change change = new Change(id, kind, key, from, 0);
-            boolean fits = weight + change.weight() <= KeyLog.MAX_WEIGHT && rows.size() < MAX_ROWS;
-            add(fits ? change : new Change(id, Kind.UNLISTED), isOfStage);
+            add(new Change(id, kind, key, from, 0), isOfStage);
         }
 
+        /** Adds a change unless it repeats the last one of its key. If there is no room, marks the log as incomplete. */
         void add(Change change, boolean isOfStage) {
-            if (!change.from().isEmpty() || !change.equals(last(change.key()))) {
-                int position = isOfStage ? Math.min(0, rows.isEmpty() ? 0 : rows.firstKey()) - 1 : positions.getAsInt();
-                rows.put(position, new Row(point.migrationId(), 0, "", change));
-                count(change);
+            if (change.from().isEmpty() && change.equals(last(change.key()))) {
+                return;
             }
+            boolean fits = change.kind() == Kind.REKEYED
+                    || (weight + change.weight() <= KeyLog.MAX_WEIGHT && rows.size() < MAX_ROWS);
+            Change added = fits ? change : new Change(id, Kind.UNLISTED);
+            int position = isOfStage ? Math.min(0, rows.isEmpty() ? 0 : rows.firstKey()) - 1 : positions.getAsInt();
+            rows.put(position, new Row(point.migrationId(), 0, "", added));
+            count(added);
         }
     }
 

@@ -38,7 +38,9 @@ final class UndoFunctions implements FunctionLibrary {
                         "tarn_undo_check_keys(id bigint, name text, selection text) -> boolean",
                         "Fails the transaction if an undo [cannot pair](undo.md#changed-keys) the rows of a table.",
                         a -> {
-                            services(a).catalog().checkUndoKeys(a.integer(0), a.text(1), a.text(2), List.of(), a.context());
+                            services(a)
+                                    .catalog()
+                                    .checkUndoKeys(a.integer(0), a.text(1), a.text(2), List.of(), a.context());
                             return true;
                         })
                 .volatileResult();
@@ -46,7 +48,9 @@ final class UndoFunctions implements FunctionLibrary {
                         "tarn_undo_check_keys(id bigint, name text, selection text, keys text[]) -> boolean",
                         "The same, for a script that skips these [reused keys](undo.md#reused-keys).",
                         a -> {
-                            services(a).catalog().checkUndoKeys(a.integer(0), a.text(1), a.text(2), texts(a, 3), a.context());
+                            services(a)
+                                    .catalog()
+                                    .checkUndoKeys(a.integer(0), a.text(1), a.text(2), texts(a, 3), a.context());
                             return true;
                         })
                 .volatileResult();
