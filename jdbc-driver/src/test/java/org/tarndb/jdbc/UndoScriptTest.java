@@ -447,6 +447,14 @@ class UndoScriptTest {
     }
 
     @Test
+    void findsParentThatLostItsKeyBeforeMigrationCommitted() throws SQLException {
+        run(writer, "CREATE TABLE u (id int REFERENCES t INITIALLY DEFERRED); INSERT INTO u VALUES (1), (2)");
+        run(writer, "BEGIN; DELETE FROM t WHERE id = 2");
+        migrate("DELETE FROM u");
+        assertUndo("COMMIT / INSERT INTO t VALUES (2, 'n')", "!(id)=(2).");
+    }
+
+    @Test
     void omitsRowOfReplacedParentAfterEdit() throws SQLException {
         run(writer, """
                 CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p DEFAULT;

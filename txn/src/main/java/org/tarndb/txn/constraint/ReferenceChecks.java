@@ -226,6 +226,17 @@ final class ReferenceChecks {
                 if (!rows.isCompleteIn(confirmed) || rows.firstUnchanged(statement, confirmed) != null) {
                     statement.transaction().views().advanceReadVersion(tip);
                 }
+                if (tip.catalog().isParentInRestorePoint(mapping.referenced().id())) {
+                    statement
+                            .transaction()
+                            .changedKeys()
+                            .onUnreferenced(
+                                    tip,
+                                    mapping.referenced(),
+                                    mapping.key(),
+                                    referencedKey,
+                                    statement.transaction().isInSandbox());
+                }
                 return;
             }
             if (!restrict && exists(mapping, referencedKey, tip)) {

@@ -11,6 +11,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.KeyLog;
 import org.tarndb.storage.catalog.KeyLog.Change;
 import org.tarndb.storage.catalog.KeyLog.Kind;
@@ -192,6 +193,21 @@ public final class ChangedKeys {
             }
             byte[] key = keyOf(parent, ordinals, oldRow);
             if (key != null && (newRow == null || !Arrays.equals(key, keyOf(parent, ordinals, newRow)))) {
+                parent.log.add(Kind.LEFT, KeyLog.encode(key), "", isOfStage);
+            }
+        }
+    }
+
+    /**
+     * Reports a removed key that no row references. The migration that has removed its references may have committed
+     * after {@link #onParentWritten}.
+     */
+    public void onUnreferenced(
+            DatabaseVersion tip, TableDef table, ForeignKeyDef foreignKey, byte[] key, boolean isOfStage) {
+        for (Parent parent : watchersOf(tip, table).parents) {
+            if (parent.log.isOpen()
+                    && parent.columns.equals(ReferencedColumns.of(foreignKey))
+                    && parent.columns.ordinalsIn(table, parent.log.point.before()) != null) {
                 parent.log.add(Kind.LEFT, KeyLog.encode(key), "", isOfStage);
             }
         }
