@@ -323,7 +323,11 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                                     ErrorCode.OBJECT_NOT_IN_STATE,
                                     refusal("the later migration " + later.migrationId()
                                             + " has changed the same tables"))
-                            .withHint("Undo that migration first.");
+                            .withHint(
+                                    undoneBy(entries, later.migrationId()) == 0
+                                            ? "Undo that migration first."
+                                            : "That migration is itself an undo. Repair the rows with AS OF CSN "
+                                                    + (point.csn() - 1) + ".");
         }
     }
 
