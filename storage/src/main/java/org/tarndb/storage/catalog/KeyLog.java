@@ -85,7 +85,7 @@ public record KeyLog(List<Change> changes, Map<String, Change> last, int weight)
         return new KeyLog(List.copyOf(changes), last, weight);
     }
 
-    /** Returns whether the log is incomplete for good, so that writers need not report to it. */
+    /** Returns whether the log is permanently incomplete, so that writers need not report to it. */
     public boolean isClosed() {
         return last.containsKey(Kind.UNLISTED.name());
     }
