@@ -404,6 +404,15 @@ class UndoScriptTest {
                 / M UPDATE u SET id = id + 100 / UNDO 2 | (1,a,10.49) (2,n,0.00) (3,c,30.00)
             false | M UPDATE u SET price = 0 / M UPDATE u SET id = id + 100 / UNDO 2 / UNDO 3 | !later migration
             false | M UPDATE u SET price = 0 / M DROP TABLE u / UNDO 2 | !has dropped one of its tables
+            false | M UPDATE u SET price = 0 / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'n', 0) \
+                / M UPDATE u SET id = 20 WHERE id = 2 / UNDO 2 / SELECT tarn_purge_restore_points(2), tarn_purge_restore_points(3) \
+                | (1,a,10.49) (2,n,0.00) (3,c,30.00)
+            false | M UPDATE u SET price = 0 / UPDATE u SET id = 20 WHERE id = 2 / INSERT INTO u VALUES (2, 'x', 0) \
+                / M DELETE FROM u WHERE id = 2; UPDATE u SET id = 2 WHERE id = 20 / SELECT tarn_purge_restore_points(2) \
+                / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'n', 0) | (1,a,10.49) (2,n,0.00) (3,c,30.00)
+            false | M ALTER TABLE u ALTER id TYPE bigint; UPDATE u SET price = 0; INSERT INTO u VALUES (5000000000) \
+                / DELETE FROM u WHERE id > 3; INSERT INTO u VALUES (5000000000) / DELETE FROM u WHERE id > 3 \
+                | (1,a,10.49) (2,b,20.25) (3,c,30.00)
             """)
     void followsRowsThroughKeyChanges(boolean isPartitioned, String history, String expected) throws SQLException {
         createSmallTable(isPartitioned);
@@ -429,6 +438,11 @@ class UndoScriptTest {
             M DELETE FROM u WHERE id = 2 / UPDATE t SET a = 'n' / UPDATE t SET id = 0 WHERE id = 1 \
                 / INSERT INTO t VALUES (1, 'n') | (1,0,3) (2,2,4)
             M DELETE FROM u WHERE id = 2 / M UPDATE t SET id = -id WHERE id > 1 / UNDO 2 | (1,1,3) (2,2,4)
+            M DROP TABLE u / M UPDATE t SET c = -4 WHERE c = 4 / UPDATE t SET a = 'n' WHERE id = 4 / UNDO 2 | (1,1,3) (2,2,4)
+            M DROP TABLE u / M UPDATE t SET c = -4 WHERE c = 4 / UPDATE t SET c = 0 WHERE c = -4 / UNDO 2 \
+                / INSERT INTO t VALUES (0, 'n', 0, 4) | !(c)=(4)
+            M DROP TABLE u; UPDATE t SET c = -c / DELETE FROM t WHERE id = 4 / INSERT INTO t VALUES (0, 'n', 0, 4) | !(c)=(4).
+            M DROP TABLE u; UPDATE t SET c = -c / UPDATE t SET c = 4 WHERE id = 4 / UPDATE t SET a = 'n' | (1,1,3) (2,2,4)
             """)
     void neverAttachesRowToAnotherParent(String history, String expected) throws SQLException {
         run(writer, """
@@ -437,6 +451,26 @@ class UndoScriptTest {
                     c int REFERENCES t (c) ON UPDATE CASCADE);
                 INSERT INTO u VALUES (1, 1, 3), (2, 2, 4)""");
         assertUndo(history, expected);
+    }
+
+    @Test
+    void findsParentThatEditedUndoHasNotRestored() throws SQLException {
+        run(writer, "CREATE TABLE u (id int REFERENCES t); INSERT INTO u VALUES (1), (2)");
+        migrate("DELETE FROM u");
+        migrate("DELETE FROM t WHERE id = 2");
+        run(writer, "INSERT INTO t VALUES (2, 'n')");
+        run(session, script().replaceFirst("INSERT INTO public[^;]*", "$0 ON CONFLICT DO NOTHING"));
+        assertUndo("SELECT", "!(id)=(2).");
+    }
+
+    @Test
+    void countsLoggedKeysTowardSize() throws SQLException {
+        run(writer, "CREATE TABLE u (id int REFERENCES t); INSERT INTO u VALUES (1)");
+        migrate("DELETE FROM u");
+        String size = "SELECT restore_point_bytes FROM information_schema.tarn_migrations";
+        long before = Long.parseLong(query(size).get(0));
+        run(writer, "DELETE FROM t WHERE id <= 500");
+        assertTrue(Long.parseLong(query(size).get(0)) > before + 50_000);
     }
 
     @Test

@@ -100,7 +100,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                         ErrorCode.UNDEFINED_TABLE, "table " + name + " did not exist at the time of the migration"));
         catalog.withPartitions(root).forEach(table -> migration.requireReader(table.id(), user));
         return scope == Scope.PARENTS
-                ? new ParentCheck(migration, root)
+                ? new ParentCheck(migration, root, cancellation)
                 : new KeyCheck(migration, root, scope, newerKeys, cancellation);
     }
 

@@ -21,8 +21,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.MigrationLog;
-import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.statement.ChangedKeys;
 
 /**
@@ -71,17 +69,7 @@ final class KeyHistory {
             }
         }
         cancelled.add(migration.entry().id()); // An undo of this migration that has been undone in turn
-        List<MigrationEntry> entries = MigrationLog.entries(migration.version());
-        for (MigrationEntry entry : entries) {
-            UndoneMigration later = entry.csn() > migration.entry().csn() ? migration.other(entry) : null;
-            long undoId = later == null ? 0 : UndoneMigration.undoInEffect(entries, entry);
-            for (MigrationEntry other : Lists.filter(entries, other -> other.id() == undoId)) {
-                UndoneMigration undo = migration.other(other);
-                if (later != null && undo != null) {
-                    cancel(later, undo, cancellation);
-                }
-            }
-        }
+        migration.forEachLaterUndo((later, undo) -> cancel(later, undo, cancellation));
     }
 
     private void cancel(UndoneMigration later, UndoneMigration undo, Cancellation cancellation) {
@@ -149,7 +137,9 @@ final class KeyHistory {
                     String row = Objects.requireNonNullElse(rowsByKey.put(key, NONE), key);
                     rowsInTransit.put(key, row);
                     keysByRow.put(row, NONE);
-                    state.reused.remove(key);
+                    if (change.migrationId() == 0) { // The log would not show that an undo has returned the row.
+                        state.reused.remove(key);
+                    }
                 }
                 case TAKEN -> {
                     String row = Objects.requireNonNullElse(rowsInTransit.remove(change.from()), NONE);
@@ -193,14 +183,6 @@ final class KeyHistory {
                 ? RowText.key(table, rowKey(from)) + " -> " + RowText.key(table, rowKey(to))
                 : RowText.row(table, rowKey(from)) + " -> "
                         + migration.after().requireTable(tableId(to)).describe();
-    }
-
-    /** Returns the rows that one partition had under some keys after the migration. */
-    List<byte[]> rowsOf(long tableId, Set<String> keys) {
-        return keys.stream()
-                .filter(key -> tableId(key) == tableId)
-                .map(key -> Objects.requireNonNull(row(key)))
-                .toList();
     }
 
     List<String> describe(Set<String> keys) {

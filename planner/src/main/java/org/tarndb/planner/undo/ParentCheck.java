@@ -25,8 +25,6 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.capture.MigrationLog;
-import org.tarndb.txn.ddl.MigrationEntry;
 
 /**
  * The check that an undo restores no reference to a key which its row has left, and which is in use again. The foreign
@@ -38,24 +36,61 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     private final Catalog before;
     private final TableDef root;
 
-    /** The migrations whose undos have returned the rows to their keys. */
-    private final Set<Long> cancelled = new HashSet<>();
+    /** The migrations whose undos have returned all values of a key to their rows. */
+    private final Map<ReferencedColumns, Set<Long>> cancelled = new HashMap<>();
 
     /** The keys to which the undo restores no reference. {@code UNLISTED} stands for all. */
     private final Map<ReferencedColumns, Set<String>> unreferenced = new HashMap<>();
 
     /** @param root a table before the migration */
-    ParentCheck(UndoneMigration migration, TableDef root) {
+    ParentCheck(UndoneMigration migration, TableDef root, Cancellation cancellation) {
         this.migration = migration;
         this.before = migration.before();
         this.root = root;
-        cancelled.add(migration.entry().id());
-        List<MigrationEntry> entries = MigrationLog.entries(migration.version());
-        for (MigrationEntry entry : entries) {
-            if (entry.csn() > migration.entry().csn() && UndoneMigration.undoInEffect(entries, entry) != 0) {
-                cancelled.add(entry.id());
+        for (ReferencedColumns parent : migration.point().parents()) {
+            Set<Long> ids = new HashSet<>(Set.of(migration.entry().id()));
+            List<KeyLog.Change> changes = migration.point().keyLog(parent.logId()).changes();
+            migration.forEachLaterUndo((later, undo) -> {
+                if (Lists.anyMatch(changes, change -> change.migrationId() == later.entry().id())
+                        && Lists.allMatch(
+                                before.leavesOf(before.requireTable(parent.tableId())),
+                                leaf -> hasReturnedKeys(parent, leaf.id(), later, undo, cancellation))) {
+                    ids.add(later.entry().id());
+                }
+            });
+            cancelled.put(parent, ids);
+        }
+    }
+
+    /** Returns whether each row that lost its key in a later migration has it after the undo, which keeps later writes. */
+    private boolean hasReturnedKeys(
+            ReferencedColumns parent,
+            long tableId,
+            UndoneMigration later,
+            UndoneMigration undo,
+            Cancellation cancellation) {
+        StoredRows earlier = later.rows(tableId, false);
+        StoredRows migrated = later.rows(tableId, true);
+        StoredRows written = undo.rows(tableId, false);
+        StoredRows restored = undo.rows(tableId, true);
+        List<Integer> ordinals = earlier == null ? null : parent.ordinalsIn(earlier.table(), before);
+        if (earlier == null || migrated == null || written == null || restored == null || ordinals == null) {
+            return false;
+        }
+        for (DiffCursor<byte[]> change = migrated.changesSince(earlier, cancellation); change.next(); ) {
+            cancellation.throwIfCancelled();
+            byte[] row = change.before();
+            byte[] changed = change.after();
+            if (row != null && (changed == null || earlier.differs(row, migrated, changed, ordinals))) {
+                byte[] returned = restored.get(change.key());
+                if (returned == null
+                        || earlier.differs(row, restored, returned, ordinals)
+                        || (changed == null && written.get(change.key()) != null)) {
+                    return false;
+                }
             }
         }
+        return true;
     }
 
     /** Returns whether the undo may restore references in a table, given its changes, or null if it was dropped. */
@@ -76,7 +111,7 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             Set<String> keys = new HashSet<>();
             boolean isIncomplete = !keepsPartitions(parent, version.catalog());
             for (KeyLog.Change change : point.keyLog(parent.logId()).changes()) {
-                if (cancelled.contains(change.migrationId()) || done.contains(change.key())) {
+                if (cancelled.getOrDefault(parent, Set.of()).contains(change.migrationId()) || done.contains(change.key())) {
                     continue;
                 } else if (change.kind() != KeyLog.Kind.LEFT) {
                     isIncomplete = true;

@@ -47,6 +47,9 @@ final class RowChanges {
     /** The keys of the migration's result that newer rows have taken, as SQL. */
     private final List<String> reusedKeys = new ArrayList<>();
 
+    /** Those of them that existed before the migration. The others may not fit the earlier types. */
+    private final List<String> reusedEarlierKeys = new ArrayList<>();
+
     boolean hasDeleted;
     boolean hasInserted;
     /** Whether the unchanged columns tell the removed and changed rows apart, so that none can have taken another's key. */
@@ -197,9 +200,15 @@ final class RowChanges {
     }
 
     /** Excludes the key of a row of the migration's result from {@link #isVersion}. */
-    void addReusedKey(StoredRows migrated, byte[] row) {
-        reusedKeys.add(tuple(Lists.map(
-                after.primaryKey(), ordinal -> quoteLiteral(Objects.requireNonNull(migrated.text(row, ordinal))))));
+    void addReusedKey(UndoneMigration migration, byte[] key) {
+        StoredRows migrated = Objects.requireNonNull(migration.rows(after.id(), true));
+        byte[] row = Objects.requireNonNull(migrated.get(key));
+        String sql = tuple(Lists.map(
+                after.primaryKey(), ordinal -> quoteLiteral(Objects.requireNonNull(migrated.text(row, ordinal)))));
+        reusedKeys.add(sql);
+        if (Objects.requireNonNull(migration.rows(before.id(), false)).get(key) != null) {
+            reusedEarlierKeys.add(sql);
+        }
     }
 
     private static String tuple(List<String> parts) {
@@ -214,10 +223,11 @@ final class RowChanges {
      */
     String isVersion(String alias, TableDef current) {
         TableDef version = alias.equals("a") ? after : before;
+        List<String> skipped = alias.equals("a") ? reusedKeys : reusedEarlierKeys;
         return Conflicts.sameKey("t", current, alias, version)
-                + (reusedKeys.isEmpty()
+                + (skipped.isEmpty()
                         ? ""
-                        : " AND " + tuple(Values.key(alias, version)) + " NOT IN (" + String.join(", ", reusedKeys)
+                        : " AND " + tuple(Values.key(alias, version)) + " NOT IN (" + String.join(", ", skipped)
                                 + ")");
     }
 

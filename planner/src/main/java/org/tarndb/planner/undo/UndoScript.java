@@ -329,9 +329,9 @@ public final class UndoScript {
         KeyHistory history = new KeyHistory(migration, root, cancellation);
         Set<String> reused = history.at(migration.version()).reused;
         for (RowChanges leaf : Lists.filter(leaves, rows -> rows.after.hasPrimaryKey())) {
-            long id = leaf.after.id();
-            history.rowsOf(id, reused)
-                    .forEach(row -> leaf.addReusedKey(Objects.requireNonNull(migration.rows(id, true)), row));
+            reused.stream()
+                    .filter(key -> KeyHistory.tableId(key) == leaf.after.id())
+                    .forEach(key -> leaf.addReusedKey(migration, KeyHistory.rowKey(key)));
         }
         return history.describe(reused);
     }

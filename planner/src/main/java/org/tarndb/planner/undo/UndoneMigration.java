@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.capture.MigrationLog;
 import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.shared.RestorePoints;
 
@@ -81,9 +83,23 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 .withDetail("It has changed nothing, or its restore point has expired, was purged or was too large.");
     }
 
+    /** Visits each later migration that is undone, with its undo, if both have their restore points. */
+    void forEachLaterUndo(BiConsumer<UndoneMigration, UndoneMigration> action) {
+        List<MigrationEntry> entries = MigrationLog.entries(version);
+        for (MigrationEntry candidate : entries) {
+            UndoneMigration later = candidate.csn() > entry.csn() ? other(candidate) : null;
+            long undoId = later == null ? 0 : undoInEffect(entries, candidate);
+            for (MigrationEntry found : Lists.filter(entries, other -> other.id() == undoId)) {
+                UndoneMigration undo = other(found);
+                if (later != null && undo != null) {
+                    action.accept(later, undo);
+                }
+            }
+        }
+    }
+
     /** Returns another migration, or null if it has no restore point. */
-    @Nullable
-    UndoneMigration other(MigrationEntry other) {
+    private @Nullable UndoneMigration other(MigrationEntry other) {
         RestorePoint found = pointOf(other.id(), version);
         return found == null ? null : new UndoneMigration(other, found, version);
     }
@@ -272,7 +288,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     }
 
     /** Returns the ID of a migration that has undone another and has not been undone itself, or 0. */
-    static long undoInEffect(List<MigrationEntry> entries, MigrationEntry undone) {
+    private static long undoInEffect(List<MigrationEntry> entries, MigrationEntry undone) {
         return entries.stream()
                 .filter(other -> other.csn() > undone.csn()
                         && !other.isEmpty()

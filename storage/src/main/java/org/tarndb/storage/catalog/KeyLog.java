@@ -12,7 +12,7 @@ import org.tarndb.storage.format.Stored;
  * migration's tables reference. Immutable. See docs/internals/migrations.md.
  *
  * @param changes the changes in commit order
- * @param last the last change of each key, except those of migrations, which may be undone
+ * @param last the last change of each key, except of keys that only migrations have changed, which may be undone
  * @param weight the sum of the {@linkplain Change#weight weights}
  */
 public record KeyLog(List<Change> changes, Map<String, Change> last, int weight) {
@@ -78,7 +78,7 @@ public record KeyLog(List<Change> changes, Map<String, Change> last, int weight)
         int weight = 0;
         for (Change change : changes) {
             weight += change.weight();
-            if (change.migrationId == 0) {
+            if (change.migrationId == 0 || last.containsKey(change.key)) {
                 last.put(change.key, change);
             }
         }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.KeyLog;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RestorePoint.Loss;
 import org.tarndb.storage.catalog.TableDef;
@@ -55,6 +56,9 @@ public final class RestorePoints {
 
     /** The estimated heap size of a definition with its entries in the catalog. */
     private static final long OBJECT_BYTES = 2 << 10;
+
+    /** The estimated heap size of a key log for each unit of its weight. */
+    private static final long KEY_CHANGE_BYTES = 256;
 
     /** The restore points that count toward the same limit on their number. */
     private record Quota(long userId, Loss loss) {}
@@ -323,7 +327,7 @@ public final class RestorePoints {
         }
     }
 
-    /** The space of a restore point, and the part of it that its definitions take on the heap. */
+    /** The space of a restore point, and the part of it that its definitions and key logs take on the heap. */
     private record Size(RestorePoint point, long bytes, long definitionBytes) {}
 
     /** Measures what each restore point adds to the version and to those that precede it in the list. */
@@ -335,6 +339,9 @@ public final class RestorePoints {
             long definitions = OBJECT_BYTES
                     * (point.after().idsNotSharedWith(newer).size()
                             + point.before().idsNotSharedWith(point.after()).size());
+            for (KeyLog log : point.keyLogs().values()) {
+                definitions += KEY_CHANGE_BYTES * log.weight();
+            }
             long bytes = definitions;
             for (RestorePoint.Table table : point.tables()) {
                 TableVersion after = version.table(table.afterId());

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.KeyLog;
 import org.tarndb.storage.catalog.KeyLog.Change;
@@ -19,6 +18,7 @@ import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.ReferencedColumns;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -40,20 +40,18 @@ public final class ChangedKeys {
 
     /** A committed log with the transaction's own changes. */
     private final class Log {
-        final RestorePoint point;
+        final long migrationId;
         final long id;
-        private final KeyLog committed;
+        KeyLog committed = KeyLog.EMPTY;
         private final Map<String, Change> own = new HashMap<>();
-        private int weight;
+        private int ownWeight;
 
-        Log(RestorePoint point, long id) {
-            this.point = point;
+        Log(long migrationId, long id) {
+            this.migrationId = migrationId;
             this.id = id;
-            this.committed = point.keyLog(id);
-            this.weight = committed.weight();
             for (Row row : rows.values()) {
                 Change change = Objects.requireNonNull(row.change());
-                if (row.migrationId() == point.migrationId() && change.logId() == id) {
+                if (row.migrationId() == migrationId && change.logId() == id) {
                     count(change);
                 }
             }
@@ -61,7 +59,7 @@ public final class ChangedKeys {
 
         private void count(Change change) {
             own.put(change.key(), change);
-            weight += change.weight();
+            ownWeight += change.weight();
         }
 
         @Nullable
@@ -83,10 +81,10 @@ public final class ChangedKeys {
                 return;
             }
             boolean fits = change.kind() == Kind.REKEYED
-                    || (weight + change.weight() <= KeyLog.MAX_WEIGHT && rows.size() < MAX_ROWS);
+                    || (committed.weight() + ownWeight + change.weight() <= KeyLog.MAX_WEIGHT && rows.size() < MAX_ROWS);
             Change added = fits ? change : new Change(id, Kind.UNLISTED);
             int position = isOfStage ? Math.min(0, rows.isEmpty() ? 0 : rows.firstKey()) - 1 : positions.getAsInt();
-            rows.put(position, new Row(point.migrationId(), 0, "", added));
+            rows.put(position, new Row(migrationId, 0, "", added));
             count(added);
         }
     }
@@ -109,10 +107,14 @@ public final class ChangedKeys {
         }
     }
 
-    /** A key whose references the undo of a migration may restore. */
-    private record Parent(Log log, ReferencedColumns columns) {}
+    /**
+     * A key whose references the undo of a migration may restore.
+     *
+     * @param ordinals see {@link ReferencedColumns#ordinalsIn}
+     */
+    private record Parent(Log log, ReferencedColumns columns, KeyCodec codec, @Nullable List<Integer> ordinals) {}
 
-    private record Watchers(List<Kept> kept, List<Parent> parents) {}
+    private record Watchers(TableDef table, List<Kept> kept, List<Parent> parents) {}
 
     private record LogId(long migrationId, long id) {}
 
@@ -185,8 +187,7 @@ public final class ChangedKeys {
             if (!parent.log.isOpen()) {
                 continue;
             }
-            Catalog before = parent.log.point.before();
-            List<Integer> ordinals = parent.columns.ordinalsIn(table, before);
+            List<Integer> ordinals = parent.ordinals;
             if (ordinals == null) {
                 parent.log.add(new Change(parent.log.id, Kind.UNLISTED), isOfStage);
                 continue;
@@ -207,7 +208,7 @@ public final class ChangedKeys {
         for (Parent parent : watchersOf(tip, table).parents) {
             if (parent.log.isOpen()
                     && parent.columns.equals(ReferencedColumns.of(foreignKey))
-                    && parent.columns.ordinalsIn(table, parent.log.point.before()) != null) {
+                    && parent.ordinals != null) {
                 parent.log.add(Kind.LEFT, KeyLog.encode(key), "", isOfStage);
             }
         }
@@ -221,7 +222,7 @@ public final class ChangedKeys {
                 return null;
             }
         }
-        return parent.columns.codec(parent.log.point.before()).encode(values);
+        return parent.codec.encode(values);
     }
 
     /**
@@ -231,8 +232,7 @@ public final class ChangedKeys {
      */
     public void onParentsReplaced(DatabaseVersion tip, TableDef table, int ordinal) {
         for (Parent parent : watchersOf(tip, table).parents) {
-            List<Integer> ordinals = parent.columns.ordinalsIn(table, parent.log.point.before());
-            if (ordinal < 0 || ordinals == null || ordinals.contains(ordinal)) {
+            if (ordinal < 0 || parent.ordinals == null || parent.ordinals.contains(ordinal)) {
                 parent.log.add(new Change(parent.log.id, Kind.UNLISTED), false);
             }
         }
@@ -242,18 +242,19 @@ public final class ChangedKeys {
     private Watchers watchersOf(DatabaseVersion tip, TableDef table) {
         if (points != tip.catalog().restorePoints()) {
             points = tip.catalog().restorePoints();
-            forgetLogs();
+            watchers.clear();
         }
-        return watchers.computeIfAbsent(table.id(), this::find);
+        Watchers found = watchers.get(table.id());
+        if (found == null || found.table != table) {
+            found = find(table);
+            watchers.put(table.id(), found);
+        }
+        return found;
     }
 
-    private void forgetLogs() {
-        watchers.clear();
-        logs.clear();
-    }
-
-    private Watchers find(long tableId) {
-        Watchers found = new Watchers(new ArrayList<>(), new ArrayList<>());
+    private Watchers find(TableDef current) {
+        long tableId = current.id();
+        Watchers found = new Watchers(current, new ArrayList<>(), new ArrayList<>());
         for (RestorePoint point : points) {
             if (!(point.before().object(tableId) instanceof TableDef earlier)) {
                 continue;
@@ -270,7 +271,7 @@ public final class ChangedKeys {
             }
             for (ReferencedColumns columns : point.parents()) {
                 if (point.before().withAncestors(earlier).stream().anyMatch(level -> level.id() == columns.tableId())) {
-                    found.parents.add(new Parent(log(point, columns.logId()), columns));
+                    found.parents.add(new Parent(log(point, columns.logId()), columns, columns.codec(point.before()), columns.ordinalsIn(current, point.before())));
                 }
             }
         }
@@ -278,14 +279,17 @@ public final class ChangedKeys {
     }
 
     private Log log(RestorePoint point, long id) {
-        return logs.computeIfAbsent(new LogId(point.migrationId(), id), key -> new Log(point, id));
+        Log log = logs.computeIfAbsent(new LogId(point.migrationId(), id), key -> new Log(key.migrationId, id));
+        log.committed = point.keyLog(id);
+        return log;
     }
 
     /** Rolls back the rows from a position on. */
     void truncate(int position) {
         while (!rows.isEmpty() && rows.lastKey() >= position) {
             rows.pollLastEntry();
-            forgetLogs();
+            watchers.clear();
+            logs.clear();
         }
     }
 
