@@ -1,10 +1,12 @@
 package org.tarndb.planner.undo;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -42,6 +44,12 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     /** The keys to which the undo restores no reference. {@code UNLISTED} stands for all. */
     private final Map<ReferencedColumns, Set<String>> unreferenced = new HashMap<>();
 
+    /** The rows of each referenced table that the previous call has seen. */
+    private final Map<ReferencedColumns, Map<Long, StoredRows>> checked = new HashMap<>();
+
+    /** The results of {@link #findUnreturnedKeys}. */
+    private final Map<ReferencedColumns, Set<String>> unreturned = new HashMap<>();
+
     /** @param root a table before the migration */
     ParentCheck(UndoneMigration migration, TableDef root, Cancellation cancellation) {
         this.migration = migration;
@@ -49,9 +57,12 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
         this.root = root;
         for (ReferencedColumns parent : migration.point().parents()) {
             Set<Long> ids = new HashSet<>(Set.of(migration.entry().id()));
-            List<KeyLog.Change> changes = migration.point().keyLog(parent.logId()).changes();
+            List<KeyLog.Change> changes =
+                    migration.point().keyLog(parent.logId()).changes();
             migration.forEachLaterUndo((later, undo) -> {
-                if (Lists.anyMatch(changes, change -> change.migrationId() == later.entry().id())
+                if (Lists.anyMatch(
+                                changes,
+                                change -> change.migrationId() == later.entry().id())
                         && Lists.allMatch(
                                 before.leavesOf(before.requireTable(parent.tableId())),
                                 leaf -> hasReturnedKeys(parent, leaf.id(), later, undo, cancellation))) {
@@ -111,12 +122,18 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             Set<String> keys = new HashSet<>();
             boolean isIncomplete = !keepsPartitions(parent, version.catalog());
             for (KeyLog.Change change : point.keyLog(parent.logId()).changes()) {
-                if (cancelled.getOrDefault(parent, Set.of()).contains(change.migrationId()) || done.contains(change.key())) {
+                if (cancelled.getOrDefault(parent, Set.of()).contains(change.migrationId())
+                        || done.contains(change.key())) {
                     continue;
                 } else if (change.kind() != KeyLog.Kind.LEFT) {
                     isIncomplete = true;
                 } else if (mayExist(parent, KeyLog.decode(change.key()), version)) {
                     keys.add(change.key());
+                }
+            }
+            for (String key : findUnreturnedKeys(parent, version, cancellation)) {
+                if (!done.contains(key) && mayExist(parent, KeyLog.decode(key), version)) {
+                    keys.add(key);
                 }
             }
             if (done.contains(KeyLog.Kind.UNLISTED.name()) || (keys.isEmpty() && !isIncomplete)) {
@@ -141,6 +158,49 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             }
             done.addAll(isIncomplete ? Set.of(KeyLog.Kind.UNLISTED.name()) : keys);
         }
+    }
+
+    /**
+     * Returns the keys that the migration itself has overwritten, and that the undo does not return because of a later
+     * write. The log has only their later values.
+     */
+    private Set<String> findUnreturnedKeys(
+            ReferencedColumns parent, DatabaseVersion version, Cancellation cancellation) {
+        Set<String> keys = unreturned.computeIfAbsent(parent, any -> new HashSet<>());
+        Map<Long, StoredRows> seen = checked.computeIfAbsent(parent, any -> new HashMap<>());
+        for (TableDef leaf : before.leavesOf(before.requireTable(parent.tableId()))) {
+            StoredRows earlier = migration.rows(leaf.id(), false);
+            StoredRows migrated = migration.rows(leaf.id(), true);
+            TableDef table = version.catalog().table(leaf.id());
+            TableVersion data = version.table(leaf.id());
+            if (earlier == null || migrated == null || table == null || data == null) {
+                continue;
+            }
+            List<Integer> ordinals = Objects.requireNonNull(parent.ordinalsIn(leaf, before));
+            StoredRows now = new StoredRows(table, data);
+            DiffCursor<byte[]> change = now.changesSince(seen.getOrDefault(leaf.id(), migrated), cancellation);
+            while (change.next()) {
+                cancellation.throwIfCancelled();
+                byte[] old = earlier.get(change.key());
+                byte[] overwritten = migrated.get(change.key());
+                byte[] row = change.after();
+                if (old == null || overwritten == null || !earlier.differs(old, migrated, overwritten, ordinals)) {
+                    continue;
+                }
+                List<Integer> later = parent.ordinalsIn(migrated.table(), before);
+                if (row == null
+                        || (earlier.differs(old, now, row, ordinals)
+                                && (later == null || migrated.differs(overwritten, now, row, later)))) {
+                    @Nullable Object[] values = new @Nullable Object[ordinals.size()];
+                    Arrays.setAll(values, part -> earlier.value(old, ordinals.get(part)));
+                    if (!Arrays.asList(values).contains(null)) {
+                        keys.add(KeyLog.encode(parent.codec(before).encode(values)));
+                    }
+                }
+            }
+            seen.put(leaf.id(), now);
+        }
+        return keys;
     }
 
     /** Returns whether a referenced table still has the partitions that the migration has left it. */

@@ -227,8 +227,7 @@ final class RowChanges {
         return Conflicts.sameKey("t", current, alias, version)
                 + (skipped.isEmpty()
                         ? ""
-                        : " AND " + tuple(Values.key(alias, version)) + " NOT IN (" + String.join(", ", skipped)
-                                + ")");
+                        : " AND " + tuple(Values.key(alias, version)) + " NOT IN (" + String.join(", ", skipped) + ")");
     }
 
     /** Returns the condition that the current row {@code t} has no values from before the migration. */

@@ -81,7 +81,8 @@ public final class ChangedKeys {
                 return;
             }
             boolean fits = change.kind() == Kind.REKEYED
-                    || (committed.weight() + ownWeight + change.weight() <= KeyLog.MAX_WEIGHT && rows.size() < MAX_ROWS);
+                    || (committed.weight() + ownWeight + change.weight() <= KeyLog.MAX_WEIGHT
+                            && rows.size() < MAX_ROWS);
             Change added = fits ? change : new Change(id, Kind.UNLISTED);
             int position = isOfStage ? Math.min(0, rows.isEmpty() ? 0 : rows.firstKey()) - 1 : positions.getAsInt();
             rows.put(position, new Row(migrationId, 0, "", added));
@@ -112,7 +113,11 @@ public final class ChangedKeys {
      *
      * @param ordinals see {@link ReferencedColumns#ordinalsIn}
      */
-    private record Parent(Log log, ReferencedColumns columns, KeyCodec codec, @Nullable List<Integer> ordinals) {}
+    private record Parent(
+            Log log,
+            ReferencedColumns columns,
+            KeyCodec codec,
+            @Nullable List<Integer> ordinals) {}
 
     private record Watchers(TableDef table, List<Kept> kept, List<Parent> parents) {}
 
@@ -271,7 +276,11 @@ public final class ChangedKeys {
             }
             for (ReferencedColumns columns : point.parents()) {
                 if (point.before().withAncestors(earlier).stream().anyMatch(level -> level.id() == columns.tableId())) {
-                    found.parents.add(new Parent(log(point, columns.logId()), columns, columns.codec(point.before()), columns.ordinalsIn(current, point.before())));
+                    found.parents.add(new Parent(
+                            log(point, columns.logId()),
+                            columns,
+                            columns.codec(point.before()),
+                            columns.ordinalsIn(current, point.before())));
                 }
             }
         }
