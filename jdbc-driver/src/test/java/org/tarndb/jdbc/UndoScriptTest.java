@@ -473,6 +473,33 @@ class UndoScriptTest {
         assertTrue(Long.parseLong(query(size).get(0)) > before + 50_000);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT | (1) (1200)
+            DELETE FROM t WHERE id = 1200; INSERT INTO t VALUES (1200, 'n') | !(id)=(1200).
+            """)
+    void ignoresDeletionsOfNewerSerialParents(String later, String expected) throws SQLException {
+        run(writer, "CREATE TABLE u (id int REFERENCES t); INSERT INTO u VALUES (1), (1200)");
+        assertUndo(
+                "M DELETE FROM u / RESTART / INSERT INTO t SELECT generate_series(1201, 2400), 'n'"
+                        + " / DELETE FROM t WHERE id > 1200 / " + later,
+                expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UPDATE u SET v = 5 | (1,1,5) (2,2,5)
+            INSERT INTO u VALUES (9, 1) | !(1) in a newer reference of table "u"
+            UPDATE u SET p = 1 WHERE id = 1 | !(1) in a newer reference of table "u"
+            """)
+    void rejectsNewerReferenceToKeyThatReturnsToAnotherRow(String later, String expected) throws SQLException {
+        run(writer, """
+                CREATE TABLE p (id int PRIMARY KEY, name text); INSERT INTO p VALUES (1, 'a'), (2, 'b');
+                CREATE TABLE u (id int PRIMARY KEY, p int REFERENCES p ON UPDATE CASCADE, v int);
+                INSERT INTO u VALUES (1, 1), (2, 2)""");
+        assertUndo("M UPDATE p SET id = id - 1 / " + later, expected);
+    }
+
     @Test
     void findsParentThatIsReplacedDuringUndo() throws SQLException {
         run(writer, "CREATE TABLE u (id int REFERENCES t); INSERT INTO u VALUES (1), (2)");
@@ -574,7 +601,8 @@ class UndoScriptTest {
                 "M UPDATE u SET id = id + 100 / UPDATE u SET price = 5 WHERE id = 102 / DELETE FROM u WHERE id = 103",
                 "!Correct these rows afterward");
         run(session, script().replaceFirst("SELECT tarn_undo_check_keys.*'inserted'.*", ""));
-        run(writer, "DELETE FROM u WHERE id IN (2, 3); UPDATE u SET id = 2 WHERE id = 102");
+        run(writer, "UPDATE u SET price = (SELECT price FROM u WHERE id = 102) WHERE id = 2");
+        run(writer, "DELETE FROM u WHERE id IN (3, 102)");
         assertEquals(List.of("(1,a,10.49)", "(2,b,5.00)"), query("SELECT u::text FROM u ORDER BY id"));
     }
 

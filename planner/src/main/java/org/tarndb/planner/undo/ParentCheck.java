@@ -123,7 +123,8 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             boolean isIncomplete = !keepsPartitions(parent, version.catalog());
             for (KeyLog.Change change : point.keyLog(parent.logId()).changes()) {
                 if (cancelled.getOrDefault(parent, Set.of()).contains(change.migrationId())
-                        || done.contains(change.key())) {
+                        || done.contains(change.key())
+                        || change.kind() == KeyLog.Kind.CEILING) {
                     continue;
                 } else if (change.kind() != KeyLog.Kind.LEFT) {
                     isIncomplete = true;
@@ -272,7 +273,7 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
         return found;
     }
 
-    private static byte @Nullable [] referenceOf(StoredRows rows, byte[] row, ReferenceCodec codec) {
+    static byte @Nullable [] referenceOf(StoredRows rows, byte[] row, ReferenceCodec codec) {
         byte[] keyed = rows.data()
                 .largeValues()
                 .attach(rows.table(), row, ordinal -> rows.table().isKeyColumn(ordinal));

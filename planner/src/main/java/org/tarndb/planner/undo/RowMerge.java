@@ -103,6 +103,7 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
                 rows.isReplaced ? "" : sameKey("a", rows.after, "b", rows.before));
         script.add(
                 "Restores the deleted rows. Fails if a newer row has the same key; to keep that one, add ON CONFLICT DO NOTHING."
+                        + " It then also gets the restored references to that key."
                         + orphanRemedy(rows.before),
                 insert(rows.before) + (rows.isReplaced ? "" : "\n    WHERE " + remains));
     }

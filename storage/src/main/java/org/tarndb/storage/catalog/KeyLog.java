@@ -34,7 +34,9 @@ public record KeyLog(List<Change> changes, Map<String, Change> last, int weight)
         /** A row has left a key. A deletion counts only for a referenced key. */
         LEFT,
         /** A row has taken a primary key. */
-        TAKEN
+        TAKEN,
+        /** No referenced key exceeded this one at the time of the migration. Only the first entry can have this kind. */
+        CEILING
     }
 
     /**
@@ -55,9 +57,9 @@ public record KeyLog(List<Change> changes, Map<String, Change> last, int weight)
             this(logId, kind, kind.name(), "", 0);
         }
 
-        /** Returns 1, or more for long keys. */
+        /** Returns 1, or more for long keys. A short ceiling weighs nothing. */
         public int weight() {
-            return 1 + (key.length() + from.length()) / CHARS_PER_WEIGHT;
+            return (kind == Kind.CEILING ? 0 : 1) + (key.length() + from.length()) / CHARS_PER_WEIGHT;
         }
 
         private Change by(long migration) {
@@ -78,6 +80,9 @@ public record KeyLog(List<Change> changes, Map<String, Change> last, int weight)
         int weight = 0;
         for (Change change : changes) {
             weight += change.weight();
+            if (change.kind == Kind.CEILING) {
+                continue;
+            }
             if (change.migrationId == 0 || last.containsKey(change.key)) {
                 last.put(change.key, change);
             }
@@ -88,6 +93,11 @@ public record KeyLog(List<Change> changes, Map<String, Change> last, int weight)
     /** Returns whether the log is permanently incomplete, so that writers need not report to it. */
     public boolean isClosed() {
         return last.containsKey(Kind.UNLISTED.name());
+    }
+
+    /** Returns whether a key cannot have existed at the time of the migration, so that no earlier row references it. */
+    public boolean exceedsCeiling(String key) {
+        return !changes.isEmpty() && changes.get(0).kind == Kind.CEILING && key.compareTo(changes.get(0).key) > 0;
     }
 
     /** Returns the log with the changes of a commit, as far as it has room. */

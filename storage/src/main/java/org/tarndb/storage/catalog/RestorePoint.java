@@ -111,7 +111,7 @@ public record RestorePoint(
     }
 
     /** Returns the keys to which the undo may restore references, and whose tables it does not create. */
-    private static List<ReferencedColumns> parentsOf(Catalog before, Catalog after, List<Table> tables) {
+    public static List<ReferencedColumns> parentsOf(Catalog before, Catalog after, List<Table> tables) {
         Set<ReferencedColumns> parents = new LinkedHashSet<>();
         for (Table kept : tables) {
             if (before.object(kept.id) instanceof TableDef table && !table.isPartitioned()) {

@@ -1,21 +1,29 @@
 package org.tarndb.txn.shared;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.KeyLog;
+import org.tarndb.storage.catalog.ReferencedColumns;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.capture.MigrationLog;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogChange.RecordChangedKeys;
 import org.tarndb.txn.ddl.MigrationEntry;
 import org.tarndb.txn.lock.LockOwner;
 
@@ -83,10 +91,32 @@ public final class RunningMigration {
                 positions.put(id, context.sequences.position(sequence));
             }
         }
-        return changes.with(context.migrations.change(
-                entry.committing(isEmpty, positions),
-                isEmpty || RestorePoints.retentionMicros(after) == 0 ? null : tables,
-                RestorePoints.lossOf(changes, tip, after, tables)));
+        boolean hasPoint = !isEmpty && RestorePoints.retentionMicros(after) != 0;
+        RestorePoint.Loss loss = RestorePoints.lossOf(changes, tip, after, tables);
+        Changes completed = changes.with(
+                context.migrations.change(entry.committing(isEmpty, positions), hasPoint ? tables : null, loss));
+        List<RecordChangedKeys.Row> ceilings = hasPoint && loss != RestorePoint.Loss.NONE
+                ? ceilings(tip, RestorePoint.parentsOf(before, after, tables))
+                : List.of();
+        return ceilings.isEmpty() ? completed : completed.with(new RecordChangedKeys(ceilings));
+    }
+
+    /** Returns the bounds of referenced primary keys, which keep the deletions of newer serial keys out of the logs. */
+    private List<RecordChangedKeys.Row> ceilings(DatabaseVersion tip, List<ReferencedColumns> parents) {
+        List<RecordChangedKeys.Row> rows = new ArrayList<>();
+        for (ReferencedColumns parent : parents) {
+            String bound = "";
+            for (TableDef leaf : tip.catalog().leavesOf(tip.catalog().requireTable(parent.tableId()))) {
+                TableVersion data = tip.table(leaf.id());
+                byte[] last = data == null ? null : data.rows().upperBound();
+                bound = last == null ? bound : Collections.max(List.of(bound, KeyLog.encode(last)));
+            }
+            KeyLog.Change ceiling = new KeyLog.Change(parent.logId(), KeyLog.Kind.CEILING, bound, "", 0);
+            if (parent.indexId() == ForeignKeyDef.PRIMARY_KEY && ceiling.weight() == 0) {
+                rows.add(new RecordChangedKeys.Row(entry.id(), 0, "", ceiling));
+            }
+        }
+        return rows;
     }
 
     /**

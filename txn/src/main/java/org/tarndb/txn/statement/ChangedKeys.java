@@ -75,9 +75,10 @@ public final class ChangedKeys {
             add(new Change(id, kind, key, from, 0), isOfStage);
         }
 
-        /** Adds a change unless it repeats the last one of its key. If there is no room, marks the log as incomplete. */
+        /** Adds a change unless it is a repetition or irrelevant. If there is no room, marks the log as incomplete. */
         void add(Change change, boolean isOfStage) {
-            if (change.from().isEmpty() && change.equals(last(change.key()))) {
+            if ((change.from().isEmpty() && change.equals(last(change.key())))
+                    || (change.kind() == Kind.LEFT && committed.exceedsCeiling(change.key()))) {
                 return;
             }
             boolean fits = change.kind() == Kind.REKEYED
