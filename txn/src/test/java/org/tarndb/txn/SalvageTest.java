@@ -134,12 +134,15 @@ class SalvageTest {
                                 Salvage.run(image.env(seed, TestDatabase.DIRECTORY), TestDatabase.DIRECTORY, TARGET),
                                 "seed " + seed);
                     } catch (TarnException e) {
-                        assertTrue(e.toString().contains("neither a manifest nor"), "seed " + seed + ": " + e);
+                        boolean lacksKey = e.toString().contains("tarn.key");
+                        assertTrue(
+                                lacksKey || e.toString().contains("neither a manifest nor"), "seed " + seed + ": " + e);
+                        String needed = lacksKey ? "tarn.key" : "manifest";
                         assertTrue(
                                 intact.keySet().stream()
-                                        .anyMatch(file -> file.toString().endsWith("manifest")
+                                        .anyMatch(file -> file.toString().endsWith(needed)
                                                 && !intact.get(file).equals(before.get(file))),
-                                "seed " + seed + " was rejected with an intact manifest");
+                                "seed " + seed + " was rejected with an intact " + needed);
                     }
                     assertEquals(before, contents(image), "the source was modified");
                 }
