@@ -5,7 +5,7 @@ SELECT sum(n) FROM adopted;
 SELECT * FROM rekeyed ORDER BY id;
 /*tarn CREATE FUNCTION changed_keys() RETURNS text LANGUAGE plpgsql AS $$
 DECLARE detail text; BEGIN
-    PERFORM tarn_undo_check_keys(id, 'public.rekeyed', 'moved')
+    PERFORM tarn_undo_check_keys(id, 'public.rekeyed', 'damaged')
         FROM information_schema.tarn_migrations WHERE application_name = 'checkpointed'; RETURN 'none'; EXCEPTION
     WHEN object_not_in_prerequisite_state THEN GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL; RETURN detail; END
 $$ */;

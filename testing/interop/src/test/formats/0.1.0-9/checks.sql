@@ -13,7 +13,7 @@ $$ */;
 /*postgresql SELECT 'The rows include (1), (2).' */;
 /*tarn CREATE FUNCTION replaced_parents() RETURNS text LANGUAGE plpgsql AS $$
 DECLARE detail text; BEGIN
-    PERFORM tarn_undo_check_keys(id, 'public.returned', 'moved'), tarn_undo_check_keys(id, 'public.child', 'parents')
+    PERFORM tarn_undo_check_keys(id, 'public.returned', 'damaged'), tarn_undo_check_keys(id, 'public.child', 'parents')
         FROM information_schema.tarn_migrations WHERE application_name = 'referencing'; RETURN 'none'; EXCEPTION
     WHEN object_not_in_prerequisite_state THEN GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL; RETURN detail; END
 $$ */;

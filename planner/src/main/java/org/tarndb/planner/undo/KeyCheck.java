@@ -32,7 +32,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     /** The rows of the migration's result that are checked. */
     enum Scope {
         /** Rejects a later change to the key of a row whose values the undo restores. */
-        MOVED,
+        DAMAGED,
         /** Rejects a newer row with the key of a row that the undo updates or deletes, unless the script skips it. */
         REUSED,
         /** See {@link ParentCheck}. */
@@ -136,7 +136,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         }
         KeyHistory.State keys = history.at(version);
         List<String> rows = switch (scope) {
-            case MOVED -> keys.moved;
+            case DAMAGED -> keys.moved;
             case REUSED -> history.describe(keys.doubtful);
             default -> findWrites(version, keys.reused, cancellation);
         };
@@ -147,14 +147,14 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             throw Conflicts.error(migration.refusal(problem(root, scope)), listed(rows))
                     .withHint(hint(scope));
         }
-        if (keys.isIncomplete && (scope == Scope.MOVED || scope == Scope.REUSED)) {
+        if (keys.isIncomplete && (scope == Scope.DAMAGED || scope == Scope.REUSED)) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
                             migration.refusal(
                                     "too many keys of " + root.describe() + " have been changed or reused since"))
                     .withDetail("The restore point cannot tell all newer rows from earlier ones.")
                     .withHint("Repair the rows with AS OF CSN. To pair them by their keys anyway, delete the script's"
-                            + " checks that name 'moved' and 'reused'.");
+                            + " checks that name 'damaged' and 'reused'.");
         }
         if (scope == Scope.REUSED) {
             List<String> reused = history.describe(keys.reused);
@@ -177,7 +177,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
 
     static String problem(TableDef table, Scope scope) {
         return switch (scope) {
-            case MOVED ->
+            case DAMAGED ->
                 "rows of " + table.describe() + " have got another key since, so their values would not return";
             case REUSED -> "newer rows of " + table.describe() + " may have the keys of earlier ones";
             case PARENTS -> "restored rows of " + table.describe() + " would reference other rows than before";
@@ -191,7 +191,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     static String hint(Scope scope) {
         String check = "the script's check that names '" + scope.name().toLowerCase(Locale.ROOT) + "'";
         return switch (scope) {
-            case MOVED ->
+            case DAMAGED ->
                 "Give the rows their earlier keys, and generate the script again. To leave them as they are, delete "
                         + check + ".";
             case REUSED -> "To treat them as the earlier rows, delete " + check + ".";

@@ -191,7 +191,7 @@ final class RowChanges {
         }
         boolean hasDamaged = Lists.anyMatch(leaves, leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()));
         if (hasDamaged) {
-            scopes.add(Scope.MOVED);
+            scopes.add(Scope.DAMAGED);
         }
         if ((hasDamaged || hasInserted) && Lists.anyMatch(leaves, leaf -> leaf.after.hasPrimaryKey())) {
             scopes.add(Scope.REUSED);
