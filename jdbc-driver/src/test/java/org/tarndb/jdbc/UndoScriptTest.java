@@ -256,10 +256,40 @@ class UndoScriptTest {
             """)
     void skipsReusedKey(String migration, String write) throws SQLException {
         migrate(migration);
-        assertFails("55000", "(2)", () -> undo("BEGIN; " + write + "; COMMIT"));
-        List<String> newer = query("SELECT (a, c)::text FROM t WHERE id = 2");
-        undo("SELECT");
-        assertEquals(newer, query("SELECT (a, c)::text FROM t WHERE id = 2 AND b <> 2.5"));
+        undo("BEGIN; " + write + "; CREATE TABLE newer AS SELECT a, c FROM t WHERE id = 2; COMMIT");
+        assertEquals(query("SELECT newer::text FROM newer"), query("SELECT (a, c)::text FROM t WHERE id = 2 AND b <> 2.5"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ALTER TABLE t ALTER b TYPE int | (2,a2,3.0,2)
+            ALTER TABLE t DROP b; UPDATE t SET c = 0 | (2,a2,7.0,0)
+            ALTER TABLE t ADD d int; UPDATE t SET d = c | "d" of table "t" would be dropped
+            ALTER TABLE t DROP a | newer rows have no value
+            """)
+    void findsRowThatIsReplacedByEqualOneDuringUndo(String migration, String expected) throws SQLException {
+        migrate(migration);
+        String write = "WITH d AS (DELETE FROM t WHERE id = 2 RETURNING *) INSERT INTO t TABLE d";
+        if (expected.startsWith("(")) {
+            undo(write);
+            assertEquals("(1,a1,1.5,1) " + expected + " (3,a3,3.5,3)", String.join(" ", query(FIRST_ROWS)));
+        } else {
+            assertFails("55000", expected, () -> undo(write));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"numeric, prefer", "citext, prefer", "char(9), prefer", "e, prefer", "d, prefer", "int, off"})
+    void skipsKeyThatIsReusedAfterScriptWasGenerated(String type, String mode) throws SQLException {
+        run(writer, """
+                CREATE EXTENSION citext;
+                CREATE TYPE e AS ENUM ('1', '2'); CREATE DOMAIN d AS varchar(3)""");
+        run(writer, "CREATE TABLE u (id " + type + " PRIMARY KEY, v int); INSERT INTO u VALUES ('1', 1), ('2', 2)");
+        migrate("UPDATE u SET v = 0");
+        String script = script().replace("= prefer", "= " + mode);
+        run(writer, "DELETE FROM u WHERE id = '2'; INSERT INTO u VALUES ('2', 0)");
+        run(session, script);
+        assertEquals(List.of("1", "0"), query("SELECT v FROM u ORDER BY id"));
     }
 
     @ParameterizedTest
@@ -280,7 +310,7 @@ class UndoScriptTest {
         }
         close();
         open();
-        assertTrue(script().contains("'reused', ARRAY['("), script());
+        assertEquals(List.of("1"), query("SELECT count(*) FROM u WHERE tarn_undo_is_reused(1, 'public.u1', id)"));
     }
 
     @ParameterizedTest
@@ -581,7 +611,7 @@ class UndoScriptTest {
         createSmallTable(false);
         migrate("ALTER TABLE u DROP name");
         run(writer, "DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 0)");
-        run(session, script().replace(" AND b.id NOT IN ('2')", ""));
+        run(session, script().replaceAll("tarn_undo_is_reused\\(.*?\\)", "($0 AND t.id <> 2)"));
         assertEquals(List.of("a", "b", "c"), query("SELECT name FROM u ORDER BY id"));
     }
 

@@ -31,7 +31,6 @@ public final class Ledger {
     private final Map<Long, Optional<OrderValues>> committed = new ConcurrentHashMap<>();
     private final Map<Long, Optional<OrderValues>> pending = new ConcurrentHashMap<>();
     private final Set<Long> deleted = ConcurrentHashMap.newKeySet();
-    private volatile boolean retiresKeys;
     private final LongAdder commitCount = new LongAdder();
 
     public Ledger(Orders orders) {
@@ -121,13 +120,9 @@ public final class Ledger {
         return Objects.equals(actual, get(key)) || Optional.ofNullable(actual).equals(pending.get(key));
     }
 
-    /** Keeps the writers from inserting the key of a deleted row again, as serial keys would. */
-    void retireDeletedKeys() {
-        retiresKeys = true;
-    }
-
-    boolean isRetired(long key) {
-        return retiresKeys && deleted.contains(key);
+    /** Returns whether a row with this key has ever been deleted. */
+    boolean wasDeleted(long key) {
+        return deleted.contains(key);
     }
 
     /** Returns every key that was loaded or committed, including keys of deleted rows. */

@@ -25,7 +25,6 @@ public record MistakenMigration(Workload workload, Target target, Ledger ledger,
 
     /** Measures the migration and its undo. */
     public List<RunResult> runAndUndo() throws SQLException, InterruptedException {
-        ledger.retireDeletedKeys(); // A key that is reused during an undo makes its script fail.
         target.execute("ALTER TABLE %1$s ADD o_invoice text; UPDATE %1$s SET o_invoice = '%2$s' || o_orderkey"
                 .formatted(target.table(), INVOICE_PREFIX));
         console.println("Running a mistaken migration under load%n%n%s", SCRIPT);
@@ -64,12 +63,12 @@ public record MistakenMigration(Workload workload, Target target, Ledger ledger,
         return new Verifier.Result(rows.rowsChecked(), problems);
     }
 
-    /** The writers store no invoice. */
+    /** The writers store no invoice. An order that has taken the key of a deleted one is a newer order. */
     private void verifyInvoices(ResultSet orders, List<String> problems) throws SQLException {
         while (orders.next()) {
             long key = orders.getLong("o_orderkey");
             String invoice = orders.getString("o_invoice");
-            String expected = ledger.orders().get(key) == null ? null : INVOICE_PREFIX + key;
+            String expected = ledger.orders().get(key) == null || ledger.wasDeleted(key) ? null : INVOICE_PREFIX + key;
             if (!Objects.equals(invoice, expected)) {
                 problems.add("order " + key + " has the invoice " + invoice + ", expected " + expected);
             }

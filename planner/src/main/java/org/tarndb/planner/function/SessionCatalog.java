@@ -35,7 +35,10 @@ public interface SessionCatalog {
     void startUndo(long migrationId, List<String> objects, EvaluationContext context);
 
     /** Throws, now or at the transaction's commit, if an undo cannot pair some rows of a table by their keys. */
-    void checkUndoKeys(long migrationId, String table, String rows, List<String> newerKeys, EvaluationContext context);
+    void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context);
+
+    /** Evaluates {@code tarn_undo_is_reused} in the version whose rows the statement reads. */
+    boolean isReusedKey(Arguments call);
 
     /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */
     @Nullable

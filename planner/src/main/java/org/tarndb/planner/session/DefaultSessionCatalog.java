@@ -20,13 +20,17 @@ import org.tarndb.planner.deparse.Deparser;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.planner.undo.KeyCheck;
+import org.tarndb.planner.undo.ReusedKeys;
 import org.tarndb.planner.undo.UndoScript;
+import org.tarndb.txn.Transaction;
+import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.planner.undo.UndoneMigration;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -102,7 +106,7 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
 
     @Override
     public void checkUndoKeys(
-            long migrationId, String table, String rows, List<String> newerKeys, EvaluationContext context) {
+            long migrationId, String table, String rows, EvaluationContext context) {
         try (Pin pin = engine.database().stores().pin()) {
             checkUntilCommit(
                     List.of(migrationId, table, rows),
@@ -110,11 +114,34 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
                             UndoneMigration.find(engine.database(), migrationId),
                             table,
                             rows,
-                            newerKeys,
                             user(context),
                             context.cancellation()),
                     context);
         }
+    }
+
+    @Override
+    public boolean isReusedKey(Arguments call) {
+        record Lookup(Object migrationId, String table, long userId, List<RestorePoint> points) {}
+        Transaction writing = transaction.writing();
+        DatabaseVersion version = writing == null
+                ? engine.database().confirmedVersion()
+                : writing.migrations().migration().inputVersion();
+        Lookup lookup = new Lookup(
+                call.value(0),
+                call.text(1),
+                settings.identity().authorizer().userId(),
+                version.catalog().restorePoints());
+        return call.cached(lookup, ReusedKeys.class, () -> {
+                    try (Pin pin = engine.database().stores().pin()) {
+                        return ReusedKeys.of(
+                                UndoneMigration.find(engine.database(), call.integer(0)),
+                                version,
+                                user(call.context()),
+                                call);
+                    }
+                })
+                .contains(call);
     }
 
     private void checkUntilCommit(

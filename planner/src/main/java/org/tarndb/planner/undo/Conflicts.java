@@ -94,7 +94,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         add(
                 rows.after,
                 current(rows.after),
-                rows.isNewer(migration, rows.after),
+                rows.isNewer(rows.after),
                 describe(rows.before, column) + " is NOT NULL, but newer rows have no value for it",
                 "To give them one, delete the next statement, and add an UPDATE before the NOT NULL constraint.");
     }
@@ -123,27 +123,10 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
     }
 
     void ofKeys(TableDef table, KeyCheck.Scope scope) {
-        ofKeys(table, scope, List.of());
-    }
-
-    /** @param newerKeys descriptions of the keys that newer rows have taken */
-    void ofKeys(TableDef table, KeyCheck.Scope scope, List<String> newerKeys) {
-        String call = "SELECT tarn_undo_check_keys(" + migration.entry().id() + ", "
-                + quoteLiteral(DdlGenerator.name(table)) + ", '" + scope.name().toLowerCase(Locale.ROOT) + "'";
-        if (scope != KeyCheck.Scope.REUSED) {
-            script.add("Fails if " + KeyCheck.problem(table, scope) + ". " + KeyCheck.hint(scope), call + ")");
-        } else if (newerKeys.isEmpty()) {
-            script.add(
-                    "Fails if a newer row of " + table.describe()
-                            + " takes the key of an earlier one. Then generate the script again.",
-                    call + ")");
-        } else {
-            script.add(
-                    "Newer rows of " + table.describe() + " have taken these keys, and get no earlier values. To treat"
-                            + " one as the earlier row, remove its key from each NOT IN below. Fails if the keys are no"
-                            + " longer the same; then generate the script again.",
-                    call + ", ARRAY[" + String.join(", ", Lists.map(newerKeys, key -> quoteLiteral(key))) + "])");
-        }
+        script.add(
+                "Fails if " + KeyCheck.problem(table, scope) + ". " + KeyCheck.hint(scope),
+                "SELECT tarn_undo_check_keys(" + migration.entry().id() + ", " + quoteLiteral(DdlGenerator.name(table))
+                        + ", '" + scope.name().toLowerCase(Locale.ROOT) + "')");
     }
 
     /** Returns the error for a conflict. */

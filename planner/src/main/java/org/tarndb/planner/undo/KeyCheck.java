@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
-import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -33,7 +32,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     enum Scope {
         /** Rejects a later change to the key of a row whose values the undo restores. */
         DAMAGED,
-        /** Rejects a newer row with the key of a row that the undo updates or deletes, unless the script skips it. */
+        /** Rejects a key that may or may not belong to a newer row. {@link ReusedKeys} has those that do. */
         REUSED,
         /** See {@link ParentCheck}. */
         PARENTS,
@@ -68,7 +67,6 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     private final UndoneMigration migration;
     private final TableDef root;
     private final Scope scope;
-    private final List<String> newerKeys;
     private final KeyHistory history;
     private final List<Leaf> leaves = new ArrayList<>();
 
@@ -83,13 +81,11 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
      *
      * @param name the qualified name after the migration, or before it for {@link Scope#PARENTS}
      * @param selection the name of a {@link Scope}
-     * @param newerKeys descriptions of the keys whose rows the script treats as newer ones
      */
     public static BiConsumer<DatabaseVersion, Cancellation> of(
             UndoneMigration migration,
             String name,
             String selection,
-            List<String> newerKeys,
             Authorizer user,
             Cancellation cancellation) {
         Scope scope = Arrays.stream(Scope.values())
@@ -98,23 +94,18 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                 .orElseThrow(() -> new TarnException(
                         ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized set of rows \"" + selection + "\""));
         Catalog catalog = scope == Scope.PARENTS ? migration.before() : migration.after();
-        TableDef root = catalog.tables().stream()
-                .filter(table -> DdlGenerator.name(table).equals(name))
-                .findFirst()
-                .orElseThrow(() -> new TarnException(
-                        ErrorCode.UNDEFINED_TABLE, "table " + name + " did not exist at the time of the migration"));
+        TableDef root = UndoneMigration.table(catalog, name);
         catalog.withPartitions(root).forEach(table -> migration.requireReader(table.id(), user));
         return scope == Scope.PARENTS
                 ? new ParentCheck(migration, root, cancellation)
-                : new KeyCheck(migration, root, scope, newerKeys, cancellation);
+                : new KeyCheck(migration, root, scope, cancellation);
     }
 
     private KeyCheck(
-            UndoneMigration migration, TableDef root, Scope scope, List<String> newerKeys, Cancellation cancellation) {
+            UndoneMigration migration, TableDef root, Scope scope, Cancellation cancellation) {
         this.migration = migration;
         this.root = root;
         this.scope = scope;
-        this.newerKeys = newerKeys;
         this.history = new KeyHistory(migration, root, cancellation);
         for (TableDef table : migration.after().withPartitions(root)) {
             StoredRows migrated = migration.rows(table.id(), true);
@@ -155,19 +146,6 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                     .withDetail("The restore point cannot tell all newer rows from earlier ones.")
                     .withHint("Repair the rows with AS OF CSN. To pair them by their keys anyway, delete the script's"
                             + " checks that name 'damaged' and 'reused'.");
-        }
-        if (scope == Scope.REUSED) {
-            List<String> reused = history.describe(keys.reused);
-            if (!reused.equals(newerKeys)) {
-                List<String> different = Lists.concat(
-                        Lists.filter(reused, key -> !newerKeys.contains(key)),
-                        Lists.filter(newerKeys, key -> !reused.contains(key)));
-                throw Conflicts.error(
-                                migration.refusal("keys of " + root.describe()
-                                        + " have passed to other rows since the script was generated"),
-                                listed(different))
-                        .withHint("Generate the script again.");
-            }
         }
     }
 

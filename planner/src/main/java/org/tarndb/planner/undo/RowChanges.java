@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.undo.KeyCheck.Scope;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ReferencedColumns;
@@ -36,6 +37,7 @@ final class RowChanges {
         }
     }
 
+    private final UndoneMigration migration;
     final TableDef before;
     final TableDef after;
     final List<Pair> pairs = new ArrayList<>();
@@ -43,12 +45,6 @@ final class RowChanges {
     final List<ColumnDef> dropped = new ArrayList<>();
     /** The columns that differ in a row that both versions have. */
     final Set<Pair> changed = new HashSet<>();
-
-    /** The keys of the migration's result that newer rows have taken, as SQL. */
-    private final List<String> reusedKeys = new ArrayList<>();
-
-    /** Those of them that existed before the migration. The others may not fit the earlier types. */
-    private final List<String> reusedEarlierKeys = new ArrayList<>();
 
     boolean hasDeleted;
     boolean hasInserted;
@@ -60,6 +56,7 @@ final class RowChanges {
     boolean isReplaced;
 
     RowChanges(TableDef before, TableDef after, UndoneMigration migration, Cancellation cancellation) {
+        this.migration = migration;
         this.before = before;
         this.after = after;
         for (int i = 0; i < before.columns().size(); i++) {
@@ -199,22 +196,6 @@ final class RowChanges {
         return scopes;
     }
 
-    /** Excludes the key of a row of the migration's result from {@link #isVersion}. */
-    void addReusedKey(UndoneMigration migration, byte[] key) {
-        StoredRows migrated = Objects.requireNonNull(migration.rows(after.id(), true));
-        byte[] row = Objects.requireNonNull(migrated.get(key));
-        String sql = tuple(Lists.map(
-                after.primaryKey(), ordinal -> quoteLiteral(Objects.requireNonNull(migrated.text(row, ordinal)))));
-        reusedKeys.add(sql);
-        if (Objects.requireNonNull(migration.rows(before.id(), false)).get(key) != null) {
-            reusedEarlierKeys.add(sql);
-        }
-    }
-
-    private static String tuple(List<String> parts) {
-        return parts.size() == 1 ? parts.get(0) : "(" + String.join(", ", parts) + ")";
-    }
-
     /**
      * Returns the condition that row {@code a} or {@code b} is a version of the current row {@code t}. No statement
      * pairs current rows in any other way.
@@ -222,16 +203,16 @@ final class RowChanges {
      * @param current the definition of {@code t} at that point of the script
      */
     String isVersion(String alias, TableDef current) {
-        TableDef version = alias.equals("a") ? after : before;
-        List<String> skipped = alias.equals("a") ? reusedKeys : reusedEarlierKeys;
-        return Conflicts.sameKey("t", current, alias, version)
-                + (skipped.isEmpty()
-                        ? ""
-                        : " AND " + tuple(Values.key(alias, version)) + " NOT IN (" + String.join(", ", skipped) + ")");
+        return Conflicts.sameKey("t", current, alias, alias.equals("a") ? after : before)
+                + (after.hasPrimaryKey()
+                        ? " AND NOT tarn_undo_is_reused(" + migration.entry().id() + ", "
+                                + quoteLiteral(DdlGenerator.name(after)) + ", "
+                                + String.join(", ", Values.key("t", current)) + ")"
+                        : "");
     }
 
     /** Returns the condition that the current row {@code t} has no values from before the migration. */
-    String isNewer(UndoneMigration migration, TableDef current) {
+    String isNewer(TableDef current) {
         return isReplaced
                 ? "true"
                 : Conflicts.notExists(

@@ -94,7 +94,7 @@ record RowMerge(UndoneMigration migration, Script script, Predicate<ColumnDef> h
                 "Newer rows get the default.",
                 "UPDATE " + DdlGenerator.name(rows.before) + " t SET "
                         + String.join(", ", Lists.map(columns, column -> quote(column.name()) + " = DEFAULT"))
-                        + (rows.isReplaced ? "" : "\n    WHERE " + rows.isNewer(migration, rows.before)));
+                        + (rows.isReplaced ? "" : "\n    WHERE " + rows.isNewer(rows.before)));
     }
 
     void insertDeleted(RowChanges rows) {

@@ -102,7 +102,7 @@ public final class UndoScript {
      */
     public static String of(
             UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
-        return authorized(migration, user, session, cancellation).write(cancellation);
+        return authorized(migration, user, session, cancellation).write();
     }
 
     /**
@@ -227,7 +227,7 @@ public final class UndoScript {
                 .forEach(table -> migration.requireReader(table.rows.before.id(), user));
     }
 
-    private String write(Cancellation cancellation) {
+    private String write() {
         long id = migration.entry().id();
         script.comment("Undoes migration " + id + ", and keeps later writes. If a statement fails, nothing changes.");
         migration.summary(user).ifPresent(summary -> script.comment("That migration starts with: " + summary));
@@ -266,7 +266,7 @@ public final class UndoScript {
                 && after.inheritedFrom(address) == null;
         addDrops(isForeignKey);
         Conflicts conflicts = new Conflicts(migration, laterDdl, script);
-        addKeyChecks(conflicts, cancellation);
+        addKeyChecks(conflicts);
         for (TableDef table : withRows) {
             if (tables.containsKey(table.id())) {
                 tables.get(table.id()).addChecks(conflicts, merge);
@@ -299,19 +299,14 @@ public final class UndoScript {
         return script.toString();
     }
 
-    /** Adds the checks for the identity of rows, and excludes the reused keys from all later statements. */
-    private void addKeyChecks(Conflicts conflicts, Cancellation cancellation) {
+    /** Adds the checks for the identity of rows. */
+    private void addKeyChecks(Conflicts conflicts) {
         for (TableDef table : Lists.filter(List.copyOf(after.tables()), root -> after.parentOf(root) == null)) {
             List<RowChanges> leaves = after.withPartitions(table).stream()
                     .flatMap(leaf -> Stream.ofNullable(leaf.isPartitioned() ? null : tables.get(leaf.id())))
                     .map(leaf -> leaf.rows)
                     .toList();
-            for (KeyCheck.Scope scope : RowChanges.keyChecks(leaves)) {
-                conflicts.ofKeys(
-                        table,
-                        scope,
-                        scope == KeyCheck.Scope.REUSED ? excludeReused(table, leaves, cancellation) : List.of());
-            }
+            RowChanges.keyChecks(leaves).forEach(scope -> conflicts.ofKeys(table, scope));
         }
         for (TableDef table : before.tables()) {
             if (before.parentOf(table) == null
@@ -322,18 +317,6 @@ public final class UndoScript {
                 conflicts.ofKeys(table, KeyCheck.Scope.PARENTS);
             }
         }
-    }
-
-    /** Excludes the keys that newer rows have taken, and returns their descriptions. */
-    private List<String> excludeReused(TableDef root, List<RowChanges> leaves, Cancellation cancellation) {
-        KeyHistory history = new KeyHistory(migration, root, cancellation);
-        Set<String> reused = history.at(migration.version()).reused;
-        for (RowChanges leaf : Lists.filter(leaves, rows -> rows.after.hasPrimaryKey())) {
-            reused.stream()
-                    .filter(key -> KeyHistory.tableId(key) == leaf.after.id())
-                    .forEach(key -> leaf.addReusedKey(migration, KeyHistory.rowKey(key)));
-        }
-        return history.describe(reused);
     }
 
     /** Adds statements that fail for what is ambiguous. Returns false if the definitions have changed since. */

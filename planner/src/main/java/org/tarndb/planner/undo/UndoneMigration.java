@@ -120,6 +120,15 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 .orElse(null);
     }
 
+    /** Returns the table with a qualified name, as a script spells it, in the catalog before or after a migration. */
+    static TableDef table(Catalog catalog, String name) {
+        return catalog.tables().stream()
+                .filter(table -> DdlGenerator.name(table).equals(name))
+                .findFirst()
+                .orElseThrow(() -> new TarnException(
+                        ErrorCode.UNDEFINED_TABLE, "table " + name + " did not exist at the time of the migration"));
+    }
+
     Catalog before() {
         return point.before();
     }

@@ -236,7 +236,6 @@ record UndoModel(TreeMap<Integer, Table> tables, List<Move> moves) {
                 Table table = after.tables.get(key.table);
                 if (!key.equals(origin) && table != null && table.rows().containsKey(key.id)) {
                     reused.add(key);
-                    doubts.add("a key may have been used again after the script was generated");
                 } else if (key.equals(origin)) {
                     doubts.add("a row may have had another key when the script checked it");
                 }

@@ -279,7 +279,9 @@ class UndoModelTest {
                         && hasPower
                         && race.startedWrites < writes
                         && random.nextInt(turnsPerWrite) == 0) {
-                    Statement write = workload.write(world().now());
+                    Statement write = race.isUndo && migrating != null && random.nextBoolean()
+                            ? workload.reuseKey(world().now(), race.tables.iterator().next())
+                            : workload.write(world().now());
                     race.startedWrites++;
                     writing = instance.writing.submit(
                             () -> race.writes.add(new Write(write, execute(instance.writer, write.sql()))));

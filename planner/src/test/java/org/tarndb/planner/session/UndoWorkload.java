@@ -349,16 +349,7 @@ final class UndoWorkload {
                     target -> target.table(name).rows().remove(key) == null ? 0 : 1);
         }
         if (table.keyed() && random.nextInt(6) == 0) {
-            Statement insert = insert(entry.getKey(), table, key);
-            return new Statement(
-                    "WITH d AS (DELETE FROM %s WHERE id = %d RETURNING id) ".formatted(name, key)
-                            + insert.sql()
-                                    .replaceFirst("VALUES \\((.*)\\)", "SELECT $1 FROM (SELECT count(*) FROM d) n"),
-                    entry.getKey(),
-                    target -> {
-                        target.table(name).rows().remove(key);
-                        return insert.applyTo(target);
-                    });
+            return replace(entry.getKey(), table, key);
         }
         if (table.keyed() && random.nextInt(6) == 0) {
             return changeKey(entry.getKey(), name, key, ++lastKey);
@@ -373,6 +364,41 @@ final class UndoWorkload {
                     assign(target.table(name), row == null ? new TreeMap<>() : row, column.name(), value);
                     return row == null ? 0 : 1;
                 });
+    }
+
+    /** Returns the replacement of a row of a table, or any write if that has no primary key or no rows. */
+    Statement reuseKey(UndoModel model, int tableNumber) {
+        Table table = model.tables().get(tableNumber);
+        return table == null || !table.keyed() || table.rows().isEmpty()
+                ? write(model)
+                : replace(tableNumber, table, pick(table.rows().keySet()));
+    }
+
+    /** Returns a statement that deletes a row and inserts another under its key, often with the same values. */
+    private Statement replace(int tableNumber, Table table, int key) {
+        String name = table.name();
+        if (random.nextBoolean()) {
+            return new Statement(
+                    "WITH d AS (DELETE FROM %1$s WHERE id = %2$d RETURNING *) INSERT INTO %1$s TABLE d".formatted(name, key),
+                    tableNumber,
+                    target -> {
+                        if (!target.table(name).rows().containsKey(key)) {
+                            return 0;
+                        }
+                        target.moves().add(new UndoModel.Move(tableNumber, key, true));
+                        return 1;
+                    });
+        }
+            Statement insert = insert(tableNumber, table, key);
+            return new Statement(
+                    "WITH d AS (DELETE FROM %s WHERE id = %d RETURNING id) ".formatted(name, key)
+                            + insert.sql()
+                                    .replaceFirst("VALUES \\((.*)\\)", "SELECT $1 FROM (SELECT count(*) FROM d) n"),
+                    tableNumber,
+                    target -> {
+                        target.table(name).rows().remove(key);
+                        return insert.applyTo(target);
+                    });
     }
 
     private static Statement changeKey(int tableNumber, String name, int key, int newKey) {

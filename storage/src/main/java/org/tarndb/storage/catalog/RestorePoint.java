@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +141,22 @@ public record RestorePoint(
 
     public KeyLog keyLog(long id) {
         return keyLogs.getOrDefault(id, KeyLog.EMPTY);
+    }
+
+    /** Returns the {@linkplain Partitions#qualify qualified} keys that rows have taken between two states of the logs. */
+    public static List<byte[]> keysTaken(List<RestorePoint> earlier, List<RestorePoint> later) {
+        Map<Long, RestorePoint> known = new HashMap<>();
+        earlier.forEach(point -> known.put(point.migrationId, point));
+        List<byte[]> keys = new ArrayList<>();
+        for (RestorePoint point : later) {
+            RestorePoint old = known.getOrDefault(point.migrationId, point);
+            point.keyLogs.forEach((id, log) -> log.changes()
+                    .subList(old.keyLog(id).changes().size(), log.changes().size())
+                    .stream()
+                    .filter(change -> change.kind() == KeyLog.Kind.TAKEN)
+                    .forEach(change -> keys.add(KeyLog.decode(change.key()))));
+        }
+        return keys;
     }
 
     /**

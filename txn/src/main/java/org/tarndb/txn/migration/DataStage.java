@@ -18,6 +18,8 @@ import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.Partitions;
+import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
@@ -66,6 +68,9 @@ final class DataStage extends Stage {
 
     /** The inputs of the result, by table ID. */
     private Map<Long, TableVersion> lastInputs = Map.of();
+
+    /** The restore points of the previous round. */
+    private List<RestorePoint> lastPoints = List.of();
 
     /** The keys of the rows that an INSERT has written, by {@linkplain #unitOf unit}. Null until they are needed. */
     private @Nullable SortedStore written;
@@ -155,7 +160,13 @@ final class DataStage extends Stage {
     private void update(Round round) {
         Map<Long, TableVersion> current = new HashMap<>();
         sources.forEach(source -> current.computeIfAbsent(source.table().id(), id -> inputs.read(round, id)));
+        // The plan may ask a key log about a new row that has the same bytes as its predecessor, or the same values.
+        List<RestorePoint> points = round.version().catalog().restorePoints();
+        List<byte[]> taken = result == null || statement.body().isReproducible()
+                ? List.of()
+                : RestorePoint.keysTaken(lastPoints, points);
         boolean changed = result == null
+                || taken.stream().anyMatch(key -> current.containsKey(Partitions.partitionId(key)))
                 || sources.stream()
                         .anyMatch(source -> data(lastInputs, source).rows()
                                 != data(current, source).rows());
@@ -164,7 +175,7 @@ final class DataStage extends Stage {
             evaluate(round, () -> {
                 authorize(round);
                 SortedStore units =
-                        result == null || isRepeatedIn(round, current) ? null : affectedUnits(round, current);
+                        result == null || isRepeatedIn(round, current) ? null : affectedUnits(round, current, taken);
                 if (units == null || !tryRepair(round, current, units)) {
                     runAll(round, current, null);
                 }
@@ -172,6 +183,7 @@ final class DataStage extends Stage {
             });
         }
         lastInputs = current;
+        lastPoints = points;
         SortedStore surplus = numbering.surplusUnits(round);
         if (!surplus.isEmpty()) {
             evaluate(round, () -> tryRepair(round, current, surplus));
@@ -443,10 +455,22 @@ final class DataStage extends Stage {
         return unit == null ? EMPTY : Objects.requireNonNull(unit.valueOf(data, row));
     }
 
-    /** Returns the units whose effect may have changed, or null if that is true of all. */
-    private @Nullable SortedStore affectedUnits(Round round, Map<Long, TableVersion> current) {
+    /**
+     * Returns the units whose effect may have changed, or null if that is true of all.
+     *
+     * @param taken the qualified keys of rows that count as changed
+     */
+    private @Nullable SortedStore affectedUnits(Round round, Map<Long, TableVersion> current, List<byte[]> taken) {
         List<ScratchStore> affected = new ArrayList<>();
-        sources.forEach(source -> affected.add(new ScratchStore(round)));
+        for (Source source : sources) {
+            ScratchStore keys = new ScratchStore(round);
+            for (byte[] key : inserts && affected.isEmpty() ? List.<byte[]>of() : taken) {
+                if (Partitions.partitionId(key) == source.table().id()) {
+                    keys.add(Partitions.rowKey(key));
+                }
+            }
+            affected.add(keys);
+        }
         for (int i = sources.size() - 1; i > 0; i--) {
             Source source = sources.get(i);
             SortedStore values =

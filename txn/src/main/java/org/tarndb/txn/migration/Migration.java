@@ -126,6 +126,11 @@ public final class Migration implements MigrationHooks {
         return transaction.context().pipeline.tip();
     }
 
+    /** Returns the committed version from which the rows of the running stage, or else of the locked tables, come. */
+    public DatabaseVersion inputVersion() {
+        return transaction.isInSandbox() ? stages().roundVersion() : tip();
+    }
+
     RunningStatement newStatement(Cancellation cancellation) {
         return new RunningStatement(transaction, transaction.views().newestToRead(), cancellation);
     }

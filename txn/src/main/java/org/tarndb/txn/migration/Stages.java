@@ -73,6 +73,8 @@ public final class Stages {
     /** The round that has run the newest stage, or null once another has started. */
     private @Nullable Completed reusable;
 
+    private DatabaseVersion roundVersion = DatabaseVersion.empty();
+
     Stages(Migration migration, TransactionState transaction) {
         this.migration = migration;
         this.transaction = transaction;
@@ -98,6 +100,11 @@ public final class Stages {
         return repairedSql;
     }
 
+    /** Returns the version of the latest round. */
+    DatabaseVersion roundVersion() {
+        return roundVersion;
+    }
+
     private long idleNanos() {
         StatementJob job = migration.job();
         return job == null ? 0 : job.idleNanos();
@@ -114,6 +121,7 @@ public final class Stages {
     /** Brings the existing stages up to a version. */
     private Round round(RunningStatement statement, DatabaseVersion version) {
         roundStartNanos = nanoTime();
+        roundVersion = version;
         Round round = new Round(migration, statement, version);
         Completed last = reusable;
         reusable = null;
@@ -623,6 +631,7 @@ public final class Stages {
     void close() {
         shadowIds.forEach(transaction.context().abandonedObjects::addShadow);
         shadowIds.clear();
+        roundVersion = DatabaseVersion.empty();
         reusable = null;
         tables.clear();
     }

@@ -40,20 +40,15 @@ final class UndoFunctions implements FunctionLibrary {
                         a -> {
                             services(a)
                                     .catalog()
-                                    .checkUndoKeys(a.integer(0), a.text(1), a.text(2), List.of(), a.context());
+                                    .checkUndoKeys(a.integer(0), a.text(1), a.text(2), a.context());
                             return true;
                         })
                 .volatileResult();
         d.scalar(
-                        "tarn_undo_check_keys(id bigint, name text, selection text, keys text[]) -> boolean",
-                        "The same, for a script that skips these [reused keys](undo.md#reused-keys).",
-                        a -> {
-                            services(a)
-                                    .catalog()
-                                    .checkUndoKeys(a.integer(0), a.text(1), a.text(2), texts(a, 3), a.context());
-                            return true;
-                        })
-                .volatileResult();
+                        "tarn_undo_is_reused(id bigint, name text, any...) -> boolean",
+                        "Whether a newer row has [taken a primary key](undo.md#reused-keys) since a migration.",
+                        a -> services(a).catalog().isReusedKey(a))
+                .stable();
         d.scalar(
                         "tarn_undo_verify(id bigint) -> boolean",
                         "Fails unless the definitions that a migration changed have their earlier form.",
