@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CatalogCodec;
+import org.tarndb.storage.catalog.KeyWatchers;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.EncryptionKey;
@@ -221,6 +223,26 @@ class RestorePointTest {
                 Objects.requireNonNull(engine.database().migrations().restorePoint(5));
         assertEquals(0, build.before().tables().iterator().next().indexes().size());
         assertEquals(1, build.after().tables().iterator().next().indexes().size());
+    }
+
+    @Test
+    void findsKeyLogsOfTableOnceForEachSetOfRestorePoints() {
+        create();
+        run("ALTER TABLE t DROP s");
+        KeyWatchers.OfTable first = keyWatchers();
+        run("DELETE FROM t WHERE id = 1", "INSERT INTO t VALUES (1)");
+        assertEquals(1, engine.database().migrations().restorePoint(1).keyLogs().size());
+        assertSame(first, keyWatchers());
+
+        run("ALTER TABLE t DROP v");
+        assertEquals(2, keyWatchers().kept().size());
+        run("SELECT tarn_purge_restore_points(1)");
+        assertEquals(List.of(0), keyWatchers().kept().stream().map(KeyWatchers.Kept::point).toList());
+    }
+
+    private KeyWatchers.OfTable keyWatchers() {
+        Catalog catalog = engine.database().confirmedVersion().catalog();
+        return catalog.keyWatchers(catalog.tables().iterator().next());
     }
 
     @Test

@@ -2,7 +2,6 @@ package org.tarndb.storage.catalog;
 
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -215,17 +214,25 @@ public final class Catalog implements NameSource, PartitionHierarchy {
 
     /** Returns whether a restore point keeps the rows of a table. */
     public boolean hasRestorePoint(long tableId) {
-        return Arrays.binarySearch(graph.migrations().tableIds(), tableId) >= 0;
+        KeyWatchers watchers = graph.migrations().watchers();
+        return watchers != null && watchers.isKept(tableId);
     }
 
     /** Returns whether a table has one of the {@link RestorePoint#parents} of a restore point. */
     public boolean isParentInRestorePoint(long tableId) {
-        return Arrays.binarySearch(graph.migrations().parentIds(), tableId) >= 0;
+        KeyWatchers watchers = graph.migrations().watchers();
+        return watchers != null && watchers.isParent(tableId);
+    }
+
+    /** Returns the key logs to which the writers of a table report. */
+    public KeyWatchers.OfTable keyWatchers(TableDef table) {
+        KeyWatchers watchers = graph.migrations().watchers();
+        return watchers == null ? new KeyWatchers.OfTable(table, List.of(), List.of()) : watchers.of(table);
     }
 
     public Catalog withMigrations(long historyId, List<RestorePoint> points) {
         ObjectGraph changed =
-                graph.withStorage(graph.shadows(), new ObjectGraph.Migrations(historyId, List.copyOf(points)));
+                graph.withStorage(graph.shadows(), graph.migrations().with(historyId, List.copyOf(points)));
         // A version without rows has no shadow table, but no other object may get its ID.
         long highestId = points.stream()
                 .flatMap(point -> point.tables().stream())

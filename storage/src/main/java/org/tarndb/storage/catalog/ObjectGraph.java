@@ -30,30 +30,16 @@ record ObjectGraph(
         IdMap<TableDef> shadows,
         Migrations migrations) {
     /** The shadow table with the history of migrations, or 0, and the restore points in commit order. */
-    @SuppressWarnings("ArrayRecordComponent") // Each insert searches the sorted IDs, and must not allocate.
-    record Migrations(long historyId, List<RestorePoint> points, long[] tableIds, long[] parentIds) {
-        static final Migrations NONE = new Migrations(0, List.of(), new long[0], new long[0]);
+    record Migrations(long historyId, List<RestorePoint> points, @Nullable KeyWatchers watchers) {
+        static final Migrations NONE = new Migrations(0, List.of(), null);
 
-        Migrations(long historyId, List<RestorePoint> points) {
-            this(
-                    historyId,
-                    points,
-                    points.stream()
-                            .flatMap(point -> point.tables().stream())
-                            .mapToLong(RestorePoint.Table::id)
-                            .sorted()
-                            .toArray(),
-                    points.stream()
-                            .flatMap(point -> point.parents().stream()
-                                    .flatMap(
-                                            parent -> point
-                                                    .before()
-                                                    .withPartitions(
-                                                            point.before().requireTable(parent.tableId()))
-                                                    .stream()))
-                            .mapToLong(TableDef::id)
-                            .sorted()
-                            .toArray());
+        Migrations with(long newHistoryId, List<RestorePoint> newPoints) {
+            return new Migrations(
+                    newHistoryId,
+                    newPoints,
+                    newPoints.isEmpty()
+                            ? null
+                            : watchers != null && watchers.fits(newPoints) ? watchers : new KeyWatchers(newPoints));
         }
     }
 

@@ -127,6 +127,23 @@ public record RestorePoint(
         return List.copyOf(parents);
     }
 
+    /** Returns whether a later definition of a table has the stored values of all its columns. */
+    public static boolean keepsColumns(TableDef old, TableDef table) {
+        for (int i = 0; i < old.columns().size(); i++) {
+            int ordinal = table.ordinalOfSameColumn(old, i);
+            if (ordinal < 0
+                    || !table.columns()
+                            .get(ordinal)
+                            .type()
+                            .equals(old.columns().get(i).type())
+                    || (old.columns().get(i).isGenerated()
+                            && !table.columns().get(ordinal).isGenerated())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns whether a later catalog has the referencing columns of a foreign key with the same types. */
     public static boolean keepsColumns(ForeignKeyDef key, TableDef table, Catalog after) {
         return after.object(table.id()) instanceof TableDef later

@@ -109,7 +109,7 @@ public final class RestorePoints {
         for (long id : changes.tableIds()) {
             if (before.object(id) instanceof TableDef old
                     && after.object(id) instanceof TableDef table
-                    && !keepsColumns(old, table)) {
+                    && !RestorePoint.keepsColumns(old, table)) {
                 affected.add(id);
             }
         }
@@ -173,26 +173,10 @@ public final class RestorePoints {
     }
 
     /** Returns whether two catalogs have a table, and the later one has all its columns with the same types. */
-    public static boolean keepsColumns(Catalog before, Catalog after, long tableId) {
+    private static boolean keepsColumns(Catalog before, Catalog after, long tableId) {
         return before.object(tableId) instanceof TableDef old
                 && after.object(tableId) instanceof TableDef table
-                && keepsColumns(old, table);
-    }
-
-    private static boolean keepsColumns(TableDef old, TableDef table) {
-        for (int i = 0; i < old.columns().size(); i++) {
-            int ordinal = table.ordinalOfSameColumn(old, i);
-            if (ordinal < 0
-                    || !table.columns()
-                            .get(ordinal)
-                            .type()
-                            .equals(old.columns().get(i).type())
-                    || (old.columns().get(i).isGenerated()
-                            && !table.columns().get(ordinal).isGenerated())) {
-                return false;
-            }
-        }
-        return true;
+                && RestorePoint.keepsColumns(old, table);
     }
 
     /** Throws FILE_FORMAT_UNKNOWN if a catalog of a restore point has an extension that the class path lacks. */

@@ -1,6 +1,5 @@
 package org.tarndb.txn.statement;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -14,11 +13,12 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.KeyLog;
 import org.tarndb.storage.catalog.KeyLog.Change;
 import org.tarndb.storage.catalog.KeyLog.Kind;
+import org.tarndb.storage.catalog.KeyWatchers.Kept;
+import org.tarndb.storage.catalog.KeyWatchers.Parent;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.ReferencedColumns;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -26,7 +26,6 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange.RecordChangedKeys;
 import org.tarndb.txn.ddl.CatalogChange.RecordChangedKeys.Row;
-import org.tarndb.txn.shared.RestorePoints;
 
 /**
  * The changes that a transaction's commit adds to the {@linkplain KeyLog key logs} of restore points. All methods that
@@ -42,29 +41,24 @@ public final class ChangedKeys {
     private final class Log {
         final long migrationId;
         final long id;
-        KeyLog committed = KeyLog.EMPTY;
-        private final Map<String, Change> own = new HashMap<>();
-        private int ownWeight;
+        final KeyLog committed;
 
-        Log(long migrationId, long id) {
-            this.migrationId = migrationId;
+        Log(DatabaseVersion tip, int position, long id) {
+            RestorePoint point = tip.catalog().restorePoints().get(position);
+            this.migrationId = point.migrationId();
             this.id = id;
-            for (Row row : rows.values()) {
-                Change change = Objects.requireNonNull(row.change());
-                if (row.migrationId() == migrationId && change.logId() == id) {
-                    count(change);
-                }
-            }
+            this.committed = point.keyLog(id);
         }
 
-        private void count(Change change) {
-            own.put(change.key(), change);
-            ownWeight += change.weight();
+        private @Nullable Own own() {
+            return rows.isEmpty() ? null : owned.get(new LogId(migrationId, id));
         }
 
         @Nullable
         Change last(String key) {
-            return own.getOrDefault(key, committed.last().get(key));
+            Own own = own();
+            Change change = own == null ? null : own.last.get(key);
+            return change == null ? committed.last().get(key) : change;
         }
 
         boolean isOpen() {
@@ -81,46 +75,23 @@ public final class ChangedKeys {
                     || (change.kind() == Kind.LEFT && committed.exceedsCeiling(change.key()))) {
                 return;
             }
+            Own own = own();
             boolean fits = change.kind() == Kind.REKEYED
-                    || (committed.weight() + ownWeight + change.weight() <= KeyLog.MAX_WEIGHT
+                    || (committed.weight() + (own == null ? 0 : own.weight) + change.weight() <= KeyLog.MAX_WEIGHT
                             && rows.size() < MAX_ROWS);
             Change added = fits ? change : new Change(id, Kind.UNLISTED);
             int position = isOfStage ? Math.min(0, rows.isEmpty() ? 0 : rows.firstKey()) - 1 : positions.getAsInt();
-            rows.put(position, new Row(migrationId, 0, "", added));
-            count(added);
+            Row row = new Row(migrationId, 0, "", added);
+            rows.put(position, row);
+            count(row);
         }
     }
 
-    /** A table whose rows a restore point keeps. */
-    private record Kept(Log log, RestorePoint.Table table, boolean keepsColumns) {
-        /** Returns whether the migration has inserted or changed a row. */
-        boolean isAffected(DatabaseVersion tip, byte[] key) {
-            try {
-                byte[] after = row(tip.table(table.afterId()), key);
-                return after != null && !(keepsColumns && Arrays.equals(row(tip.table(table.beforeId()), key), after));
-            } catch (TarnException e) {
-                FileErrors.requireDamage(e); // A damaged restore point must not fail the application's writes.
-                return true;
-            }
-        }
-
-        private static byte @Nullable [] row(@Nullable TableVersion data, byte[] key) {
-            return data == null ? null : data.rows().get(key);
-        }
+    /** The transaction's changes to one log. */
+    private static final class Own {
+        final Map<String, Change> last = new HashMap<>();
+        int weight;
     }
-
-    /**
-     * A key whose references the undo of a migration may restore.
-     *
-     * @param ordinals see {@link ReferencedColumns#ordinalsIn}
-     */
-    private record Parent(
-            Log log,
-            ReferencedColumns columns,
-            KeyCodec codec,
-            @Nullable List<Integer> ordinals) {}
-
-    private record Watchers(TableDef table, List<Kept> kept, List<Parent> parents) {}
 
     private record LogId(long migrationId, long id) {}
 
@@ -129,11 +100,8 @@ public final class ChangedKeys {
     /** The rows by their positions. A stage outlasts the rollback of its sandbox, so its rows have negative ones. */
     private final TreeMap<Integer, Row> rows = new TreeMap<>();
 
-    // Derived from the points and the rows.
-    private final Map<Long, Watchers> watchers = new HashMap<>();
-    private final Map<LogId, Log> logs = new HashMap<>();
-
-    private List<RestorePoint> points = List.of();
+    /** Derived from the rows. */
+    private final Map<LogId, Own> owned = new HashMap<>();
 
     /** @param positions returns a new position among the transaction's key moves, to which savepoints refer */
     ChangedKeys(IntSupplier positions) {
@@ -147,9 +115,11 @@ public final class ChangedKeys {
 
     /** Reports that a row is leaving its key for another, or its partition. */
     public void onLeft(DatabaseVersion tip, TableDef table, byte[] key) {
-        for (Kept kept : watchersOf(tip, table).kept) {
-            if (kept.log.isOpen() && (kept.log.last(keyOf(table, key)) != null || kept.isAffected(tip, key))) {
-                kept.log.add(Kind.LEFT, keyOf(table, key), "", false);
+        String name = keyOf(table, key);
+        for (Kept kept : tip.catalog().keyWatchers(table).kept()) {
+            Log log = new Log(tip, kept.point(), kept.logId());
+            if (log.isOpen() && (log.last(name) != null || isAffected(tip, kept, key))) {
+                log.add(Kind.LEFT, name, "", false);
             }
         }
     }
@@ -160,21 +130,38 @@ public final class ChangedKeys {
      * @param from the {@linkplain #keyOf key} that the row has left, or an empty string for a new row
      */
     public void onTaken(DatabaseVersion tip, TableDef table, byte[] key, String from, boolean isOfStage) {
-        for (Kept kept : watchersOf(tip, table).kept) {
-            Log log = kept.log;
+        String name = keyOf(table, key);
+        for (Kept kept : tip.catalog().keyWatchers(table).kept()) {
+            Log log = new Log(tip, kept.point(), kept.logId());
             if (log.isOpen()) {
-                String name = keyOf(table, key);
                 boolean isFollowed = log.last(from) != null;
-                if (isFollowed || log.last(name) != null || kept.isAffected(tip, key)) {
+                if (isFollowed || log.last(name) != null || isAffected(tip, kept, key)) {
                     log.add(Kind.TAKEN, name, isFollowed ? from : "", isOfStage);
                 }
             }
         }
     }
 
+    /** Returns whether the migration has inserted or changed a row. */
+    private static boolean isAffected(DatabaseVersion tip, Kept kept, byte[] key) {
+        try {
+            byte[] after = row(tip.table(kept.table().afterId()), key);
+            return after != null && !(kept.keepsColumns() && Arrays.equals(row(tip.table(kept.table().beforeId()), key), after));
+        } catch (TarnException e) {
+            FileErrors.requireDamage(e); // A damaged restore point must not fail the application's writes.
+            return true;
+        }
+    }
+
+    private static byte @Nullable [] row(@Nullable TableVersion data, byte[] key) {
+        return data == null ? null : data.rows().get(key);
+    }
+
     /** Reports that any row of a table may get another primary key. */
     public void onRekeyed(DatabaseVersion tip, TableDef table) {
-        watchersOf(tip, table).kept.forEach(kept -> kept.log.add(new Change(kept.log.id, Kind.REKEYED), false));
+        for (Kept kept : tip.catalog().keyWatchers(table).kept()) {
+            new Log(tip, kept.point(), kept.logId()).add(new Change(kept.logId(), Kind.REKEYED), false);
+        }
     }
 
     /**
@@ -189,18 +176,15 @@ public final class ChangedKeys {
             IntFunction<@Nullable Object> oldRow,
             @Nullable IntFunction<@Nullable Object> newRow,
             boolean isOfStage) {
-        for (Parent parent : watchersOf(tip, table).parents) {
-            if (!parent.log.isOpen()) {
-                continue;
-            }
-            List<Integer> ordinals = parent.ordinals;
+        for (Parent parent : tip.catalog().keyWatchers(table).parents()) {
+            List<Integer> ordinals = parent.ordinals();
             if (ordinals == null) {
-                parent.log.add(new Change(parent.log.id, Kind.UNLISTED), isOfStage);
+                addToLogs(tip, parent, Kind.UNLISTED, Kind.UNLISTED.name(), isOfStage);
                 continue;
             }
             byte[] key = keyOf(parent, ordinals, oldRow);
             if (key != null && (newRow == null || !Arrays.equals(key, keyOf(parent, ordinals, newRow)))) {
-                parent.log.add(Kind.LEFT, KeyLog.encode(key), "", isOfStage);
+                addToLogs(tip, parent, Kind.LEFT, KeyLog.encode(key), isOfStage);
             }
         }
     }
@@ -211,11 +195,9 @@ public final class ChangedKeys {
      */
     public void onUnreferenced(
             DatabaseVersion tip, TableDef table, ForeignKeyDef foreignKey, byte[] key, boolean isOfStage) {
-        for (Parent parent : watchersOf(tip, table).parents) {
-            if (parent.log.isOpen()
-                    && parent.columns.equals(ReferencedColumns.of(foreignKey))
-                    && parent.ordinals != null) {
-                parent.log.add(Kind.LEFT, KeyLog.encode(key), "", isOfStage);
+        for (Parent parent : tip.catalog().keyWatchers(table).parents()) {
+            if (parent.columns().equals(ReferencedColumns.of(foreignKey)) && parent.ordinals() != null) {
+                addToLogs(tip, parent, Kind.LEFT, KeyLog.encode(key), isOfStage);
             }
         }
     }
@@ -228,7 +210,7 @@ public final class ChangedKeys {
                 return null;
             }
         }
-        return parent.codec.encode(values);
+        return parent.codec().encode(values);
     }
 
     /**
@@ -237,69 +219,37 @@ public final class ChangedKeys {
      * @param ordinal the only column whose values change, or -1
      */
     public void onParentsReplaced(DatabaseVersion tip, TableDef table, int ordinal) {
-        for (Parent parent : watchersOf(tip, table).parents) {
-            if (ordinal < 0 || parent.ordinals == null || parent.ordinals.contains(ordinal)) {
-                parent.log.add(new Change(parent.log.id, Kind.UNLISTED), false);
+        for (Parent parent : tip.catalog().keyWatchers(table).parents()) {
+            List<Integer> ordinals = parent.ordinals();
+            if (ordinal < 0 || ordinals == null || ordinals.contains(ordinal)) {
+                addToLogs(tip, parent, Kind.UNLISTED, Kind.UNLISTED.name(), false);
             }
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // A catalog shares the list until a restore point changes.
-    private Watchers watchersOf(DatabaseVersion tip, TableDef table) {
-        if (points != tip.catalog().restorePoints()) {
-            points = tip.catalog().restorePoints();
-            watchers.clear();
+    /** Adds a change to each open log of a referenced key. */
+    private void addToLogs(DatabaseVersion tip, Parent parent, Kind kind, String key, boolean isOfStage) {
+        for (int point : parent.points()) {
+            Log log = new Log(tip, point, parent.columns().logId());
+            if (log.isOpen()) {
+                log.add(kind, key, "", isOfStage);
+            }
         }
-        Watchers found = watchers.get(table.id());
-        if (found == null || found.table != table) {
-            found = find(table);
-            watchers.put(table.id(), found);
-        }
-        return found;
     }
 
-    private Watchers find(TableDef current) {
-        long tableId = current.id();
-        Watchers found = new Watchers(current, new ArrayList<>(), new ArrayList<>());
-        for (RestorePoint point : points) {
-            if (!(point.before().object(tableId) instanceof TableDef earlier)) {
-                continue;
-            }
-            for (RestorePoint.Table table : point.tables()) {
-                if (table.id() == tableId && point.after().object(tableId) instanceof TableDef later) {
-                    boolean keepsColumns = RestorePoints.keepsColumns(point.before(), point.after(), tableId);
-                    List<TableDef> levels = point.after().withAncestors(later);
-                    if (!keepsColumns || table.beforeId() != table.afterId() || levels.size() > 1) {
-                        found.kept.add(new Kept(
-                                log(point, levels.get(levels.size() - 1).id()), table, keepsColumns));
-                    }
-                }
-            }
-            for (ReferencedColumns columns : point.parents()) {
-                if (point.before().withAncestors(earlier).stream().anyMatch(level -> level.id() == columns.tableId())) {
-                    found.parents.add(new Parent(
-                            log(point, columns.logId()),
-                            columns,
-                            columns.codec(point.before()),
-                            columns.ordinalsIn(current, point.before())));
-                }
-            }
-        }
-        return found;
-    }
-
-    private Log log(RestorePoint point, long id) {
-        Log log = logs.computeIfAbsent(new LogId(point.migrationId(), id), key -> new Log(key.migrationId, id));
-        log.committed = point.keyLog(id);
-        return log;
+    private void count(Row row) {
+        Change change = Objects.requireNonNull(row.change());
+        Own own = owned.computeIfAbsent(new LogId(row.migrationId(), change.logId()), id -> new Own());
+        own.last.put(change.key(), change);
+        own.weight += change.weight();
     }
 
     /** Rolls back the rows from a position on. */
     void truncate(int position) {
-        while (!rows.isEmpty() && rows.lastKey() >= position) {
-            rows.pollLastEntry();
-            watchers.clear();
-            logs.clear();
+        if (!rows.isEmpty() && rows.lastKey() >= position) {
+            rows.tailMap(position).clear();
+            owned.clear();
+            rows.values().forEach(this::count);
         }
     }
 
