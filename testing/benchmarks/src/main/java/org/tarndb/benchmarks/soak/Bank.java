@@ -94,6 +94,8 @@ record Bank(Path directory, int rows) {
                 }
             }
             connection.setAutoCommit(true);
+            // The restore points must level off before the samples that are compared for growth.
+            execute(connection, "SET DATABASE restore_point_retention '5 minutes'");
             execute(connection, "SET DATABASE archive '" + backups() + "'");
         }
     }

@@ -12,7 +12,7 @@
  *       indexes, three columns, a check and a foreign key. It backfills one column and changes the type of another
  *       twice. It also creates, checks and restores an incremental backup, publishes all tables to Iceberg, and expires
  *       old versions. It overwrites one column and drops another by mistake, undoes that, and checks their values. The
- *       journal is archived continuously.
+ *       journal is archived continuously, and restore points expire after five minutes.
  *   <li><b>Change stream.</b> A subscription in the worker copies the balances, and compares them with the streamed
  *       commit counts after each transaction. Each life starts with a new snapshot.
  *   <li><b>Kills.</b> The supervisor sends SIGKILL at seeded times, each aimed at a different maintenance step. A
