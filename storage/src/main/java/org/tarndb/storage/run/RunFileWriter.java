@@ -164,8 +164,8 @@ final class RunFileWriter {
         contentBytes += blockBytes;
         filterKeyLength = Integer.MAX_VALUE;
         int entriesBefore = entries - data.size();
-        int length = data.finish();
         if (columns != null && columns.finish(blockBytes)) {
+            data.clear();
             PageHandle page = writePage(columns.block.bytes(), columns.block.length(), StoredPage.COLUMNAR);
             addChild(index, entriesBefore, Arrays.copyOf(columns.ranges.bytes(), columns.ranges.length()), page);
             // The next block probably compresses like this one.
@@ -174,6 +174,7 @@ final class RunFileWriter {
             return;
         }
         dataBlockBytes = columns == null ? dataBlockBytes : BLOCK_BYTES;
+        int length = data.finish();
         int compressed = compressor.compress(data.buffer(), length);
         addChild(
                 index,
@@ -209,7 +210,8 @@ final class RunFileWriter {
     }
 
     private PageHandle writeUncompressed(BlockBuilder block) {
-        return writePage(block.buffer(), block.finish(), 0);
+        int length = block.finish();
+        return writePage(block.buffer(), length, 0);
     }
 
     /** Writes the first bytes of an array that has room for the suffix. */
