@@ -130,7 +130,7 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
         Lookup lookup = new Lookup(
                 call.value(0),
                 call.text(1),
-                settings.identity().authorizer().userId(),
+                settings.identity().current().id(),
                 version.catalog().restorePoints());
         return call.cached(lookup, ReusedKeys.class, () -> {
                     try (Pin pin = engine.database().stores().pin()) {
