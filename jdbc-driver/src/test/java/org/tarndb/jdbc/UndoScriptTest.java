@@ -517,17 +517,67 @@ class UndoScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            UPDATE u SET v = 5 | (1,1,5) (2,2,5)
-            INSERT INTO u VALUES (9, 1) | !(1) in a newer reference of table "u"
-            UPDATE u SET p = 1 WHERE id = 1 | !(1) in a newer reference of table "u"
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            M UPDATE p SET id = id - 1 / UPDATE u SET v = 5 | (1,1,,5) (2,2,,5)
+            M UPDATE p SET id = id - 1 / INSERT INTO u VALUES (9, 1) | !(9)
+            M UPDATE p SET id = id - 1 / UPDATE u SET p = 1 WHERE id = 1 | !(1)
+            M UPDATE p SET id = id - 1 / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 1) | !(2)
+            M UPDATE p SET id = id - 1; INSERT INTO u VALUES (9, 1) | (1,1,,) (2,2,,)
+            M UPDATE p SET id = id - 1; INSERT INTO u VALUES (9, 1) / UPDATE u SET v = 5 | !(9)
+            M UPDATE p SET id = 7 - id WHERE id > 2 / INSERT INTO u VALUES (9, 3) | !(9)
+            M UPDATE p SET id = 7 - id WHERE id > 2 / INSERT INTO u VALUES (9, 1) | (1,1,,) (2,2,,) (9,1,,)
+            M ALTER TABLE u DROP CONSTRAINT u_p_fkey; UPDATE p SET id = 7 - id WHERE id > 2 \
+                / INSERT INTO u VALUES (9, 3) | !(9)
+            M ALTER TABLE u DROP CONSTRAINT u_p_fkey; ALTER TABLE p ALTER id TYPE text USING 5 - id; \
+                UPDATE u SET p = 5 - p / INSERT INTO u VALUES (9, 3) | !(9)
+            M UPDATE p SET id = id - 1 / INSERT INTO u VALUES (9, NULL, 20) | (1,1,,) (2,2,,) (9,,20,)
+            M UPDATE p SET code = code - 10 / INSERT INTO u VALUES (9, NULL, 10) | !(9)
+            M UPDATE p SET code = code - 10 WHERE id < 3 / INSERT INTO u VALUES (9, 1, 30) | (1,1,,) (2,2,,) (9,1,30,)
+            M UPDATE p SET code = code - 10 / UPDATE p SET code = 5 WHERE id = 2; INSERT INTO u VALUES (9, NULL, 5) \
+                | (1,1,,) (2,2,,) (9,,5,)
+            M DELETE FROM p WHERE id = 3; INSERT INTO p VALUES (5, 30) / INSERT INTO u VALUES (9, NULL, 30) | !(9)
+            M UPDATE p SET code = 0 WHERE id = 3; INSERT INTO p VALUES (5, 30) / INSERT INTO u VALUES (9, NULL, 30) | !(9)
+            M DELETE FROM p WHERE id = 3; UPDATE p SET code = 30 WHERE id = 4 / INSERT INTO u VALUES (9, NULL, 30) | !(9)
             """)
-    void rejectsNewerReferenceToKeyThatReturnsToAnotherRow(String later, String expected) throws SQLException {
+    void rejectsNewerReferenceToKeyThatReturnsToAnotherRow(String history, String expected) throws SQLException {
         run(writer, """
-                CREATE TABLE p (id int PRIMARY KEY, name text); INSERT INTO p VALUES (1, 'a'), (2, 'b');
-                CREATE TABLE u (id int PRIMARY KEY, p int REFERENCES p ON UPDATE CASCADE, v int);
+                CREATE TABLE p (id int PRIMARY KEY, code int UNIQUE, name text);
+                INSERT INTO p SELECT id, 10 * id, a FROM t WHERE id <= 4;
+                CREATE TABLE u (id int PRIMARY KEY, p int REFERENCES p ON UPDATE CASCADE, code int REFERENCES p (code), v int);
                 INSERT INTO u VALUES (1, 1), (2, 2)""");
-        assertUndo("M UPDATE p SET id = id - 1 / " + later, expected);
+        assertUndo(history, expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " PARTITION BY LIST (id); CREATE TABLE ?1 PARTITION OF ? DEFAULT"})
+    void findsReferenceThatIsWrittenDuringUndo(String partitions) throws SQLException {
+        run(writer, "CREATE TABLE p (id int PRIMARY KEY, v int)" + partitions.replace('?', 'p'));
+        run(writer, "CREATE TABLE u (v int, id int REFERENCES p)" + partitions.replace('?', 'u'));
+        run(writer, "INSERT INTO p SELECT id, id FROM t");
+        migrate("UPDATE p SET id = 3 - id WHERE id < 3");
+        assertFails("55000", "(7,2)", () -> undo("INSERT INTO u VALUES (7, 2)"));
+        run(writer, "DELETE FROM u");
+        undo("INSERT INTO u VALUES (7, 3)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            M UPDATE u SET x = 2 / UPDATE u SET y = 2 WHERE id = 1 | !(1)
+            M UPDATE u SET x = 2, y = 2 / UPDATE u SET y = 3 WHERE id = 2 | !(2)
+            M ALTER TABLE u DROP x / UPDATE u SET y = 2 WHERE id = 1 | !(1)
+            M ALTER TABLE u DROP CONSTRAINT k; ALTER TABLE u ALTER x TYPE text USING 2 / UPDATE u SET y = 2 WHERE id = 1 | !(1)
+            M UPDATE u SET x = 2 / UPDATE u SET x = 3, y = 2 WHERE id = 1 / UPDATE u SET v = 5 | (1,3,2,5) (2,1,1,5)
+            M UPDATE u SET x = 2 / UPDATE u SET y = NULL WHERE id = 1 | (1,1,,) (2,1,1,)
+            M UPDATE u SET x = 2 WHERE id = 1 / UPDATE u SET y = 2 WHERE id = 2 | (1,1,1,) (2,1,2,)
+            M UPDATE u SET x = 2 / DELETE FROM u WHERE id = 1; INSERT INTO u VALUES (1, 2, 2) | (1,2,2,) (2,1,1,)
+            """)
+    void neverMixesTwoReferences(String history, String expected) throws SQLException {
+        run(writer, """
+                CREATE TABLE p (x int, y int, PRIMARY KEY (x, y));
+                INSERT INTO p SELECT * FROM generate_series(1, 3) x, generate_series(1, 3) y;
+                CREATE TABLE u (id int PRIMARY KEY, x int, y int, v int, CONSTRAINT k FOREIGN KEY (x, y) REFERENCES p);
+                INSERT INTO u VALUES (1, 1, 1), (2, 1, 1)""");
+        assertUndo(history, expected);
     }
 
     @Test
@@ -689,7 +739,7 @@ class UndoScriptTest {
             DELETE FROM parent WHERE id = 1 | INSERT INTO child VALUES (3, 2, 'b') | (1,1,a,2) (2,2,b,4) (3,2,b,6)
             UPDATE parent SET code = upper(code) | DELETE FROM parent WHERE id = 1 | (2,2,b,4)
             UPDATE parent SET code = upper(code) | UPDATE parent SET code = 'x' WHERE id = 1 | (1,1,x,2) (2,2,b,4)
-            UPDATE parent SET code = upper(code) | INSERT INTO child VALUES (3, 2, 'B') | 23503
+            UPDATE parent SET code = upper(code) | INSERT INTO child VALUES (3, 2, 'B') | 55000
             UPDATE parent SET code = upper(code) | INSERT INTO parent (code) VALUES ('a') | 23505
             UPDATE parent SET id = id + 10 | SELECT | (1,1,a,2) (2,2,b,4)
             UPDATE parent SET id = id + 10 | INSERT INTO child VALUES (3, 12) | 23503

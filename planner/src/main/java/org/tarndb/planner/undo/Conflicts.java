@@ -143,7 +143,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         return "column \"" + column.name() + "\" of " + table.describe();
     }
 
-    private void add(TableDef table, String from, String condition, String problem, String remedy) {
+    void add(TableDef table, String from, String condition, String problem, String remedy) {
         List<String> key = Lists.map(Lists.range(table.primaryKey().size()), part -> {
             ColumnDef column = table.columns().get(table.primaryKey().get(part));
             // The temporary table must not keep a type from being dropped.

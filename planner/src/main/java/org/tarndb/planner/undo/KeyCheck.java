@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -38,7 +36,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         PARENTS,
         /** Rejects any later write to a row that the migration has inserted. */
         INSERTED,
-        /** Rejects any later write to a row that the migration has inserted or changed, or a newer reference to it. */
+        /** Rejects any later write to a row that the migration has inserted or changed. */
         WRITTEN,
         /** Rejects any later write to a row of the migration's result. */
         ALL,
@@ -72,9 +70,6 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
 
     /** The rows that the previous call has seen. */
     private Map<Long, StoredRows> checked = new HashMap<>();
-
-    /** The same for the tables that may reference these. */
-    private Map<Long, StoredRows> referencing = Map.of();
 
     /**
      * Creates the check for a table with its partitions.
@@ -131,9 +126,6 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             case REUSED -> history.describe(keys.doubtful);
             default -> findWrites(version, keys.reused, cancellation);
         };
-        if (rows.isEmpty() && (scope == Scope.WRITTEN || scope == Scope.ALL)) {
-            rows = findNewReferences(version, cancellation);
-        }
         if (!rows.isEmpty()) {
             throw Conflicts.error(migration.refusal(problem(root, scope)), listed(rows))
                     .withHint(hint(scope));
@@ -224,49 +216,6 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             }
         }
         checked = rows.isEmpty() ? current : checked;
-        return rows;
-    }
-
-    /**
-     * Describes the changed rows that have been referenced since. The undo may give their keys back to other rows. Only
-     * the referencing tables that the migration has written have a version to compare with.
-     */
-    private List<String> findNewReferences(DatabaseVersion version, Cancellation cancellation) {
-        List<String> rows = new ArrayList<>();
-        Map<Long, StoredRows> current = new HashMap<>();
-        for (long id : migration.point().tableIds()) {
-            StoredRows migrated = migration.rows(id, true);
-            TableDef table = version.catalog().table(id);
-            TableVersion data = version.table(id);
-            if (migrated == null || table == null || data == null || table.isPartitioned()) {
-                continue;
-            }
-            StoredRows now = new StoredRows(table, data);
-            current.put(id, now);
-            for (ForeignKeyDef key : table.foreignKeys()) {
-                if (key.referencedTableId() != root.id() || key.referencedIndexId() != ForeignKeyDef.PRIMARY_KEY) {
-                    continue;
-                }
-                ReferenceCodec codec = new ReferenceCodec(table, key, root.keyCodec());
-                DiffCursor<byte[]> change = now.changesSince(referencing.getOrDefault(id, migrated), cancellation);
-                while (rows.size() < Conflicts.LISTED_ROWS && change.next()) {
-                    cancellation.throwIfCancelled();
-                    byte[] row = change.after();
-                    byte[] old = migrated.get(change.key());
-                    byte[] reference = row == null || (old != null && !now.differs(row, migrated, old, key.columns()))
-                            ? null
-                            : ParentCheck.referenceOf(now, row, codec);
-                    for (int i = 0; reference != null && i < leaves.size(); i++) {
-                        Leaf leaf = leaves.get(i);
-                        byte[] parent = leaf.after.get(reference);
-                        if (parent != null && leaf.changeOf(reference, parent) == Change.CHANGED) {
-                            rows.add(leaf.after.describe(parent) + " in a newer reference of " + table.describe());
-                        }
-                    }
-                }
-            }
-        }
-        referencing = rows.isEmpty() ? current : referencing;
         return rows;
     }
 

@@ -273,7 +273,7 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
         return found;
     }
 
-    static byte @Nullable [] referenceOf(StoredRows rows, byte[] row, ReferenceCodec codec) {
+    private static byte @Nullable [] referenceOf(StoredRows rows, byte[] row, ReferenceCodec codec) {
         byte[] keyed = rows.data()
                 .largeValues()
                 .attach(rows.table(), row, ordinal -> rows.table().isKeyColumn(ordinal));

@@ -224,6 +224,15 @@ final class RowChanges {
                         isVersion("b", current));
     }
 
+    /** Returns the earlier and the later form of an earlier column, even a generated one, or null if it was dropped. */
+    @Nullable
+    Pair pair(int ordinal) {
+        int later = after.ordinalOfNumber(before.columnNumber(ordinal));
+        return later < 0
+                ? null
+                : new Pair(ordinal, before.columns().get(ordinal), later, after.columns().get(later));
+    }
+
     /** Returns whether the undo may restore values of an earlier column in rows that the migration has kept. */
     boolean restores(int ordinal) {
         return !before.columns().get(ordinal).isGenerated()

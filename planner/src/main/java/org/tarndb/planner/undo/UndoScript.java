@@ -28,6 +28,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -302,11 +303,7 @@ public final class UndoScript {
     /** Adds the checks for the identity of rows. */
     private void addKeyChecks(Conflicts conflicts) {
         for (TableDef table : Lists.filter(List.copyOf(after.tables()), root -> after.parentOf(root) == null)) {
-            List<RowChanges> leaves = after.withPartitions(table).stream()
-                    .flatMap(leaf -> Stream.ofNullable(leaf.isPartitioned() ? null : tables.get(leaf.id())))
-                    .map(leaf -> leaf.rows)
-                    .toList();
-            RowChanges.keyChecks(leaves).forEach(scope -> conflicts.ofKeys(table, scope));
+            RowChanges.keyChecks(leavesOf(table, after)).forEach(scope -> conflicts.ofKeys(table, scope));
         }
         for (TableDef table : before.tables()) {
             if (before.parentOf(table) == null
@@ -317,6 +314,21 @@ public final class UndoScript {
                 conflicts.ofKeys(table, KeyCheck.Scope.PARENTS);
             }
         }
+        for (TableUndo table : tables.values()) {
+            for (ForeignKeyDef key : table.rows.before.isPartitioned() ? List.<ForeignKeyDef>of() : table.rows.before.foreignKeys()) {
+                ReferenceConflicts references = new ReferenceConflicts(conflicts, table.rows, key);
+                references.ofMixedColumns();
+                references.ofReassignedKeys(leavesOf(before.requireTable(key.referencedTableId()), before));
+            }
+        }
+    }
+
+    /** Returns the changes to a table, or to those of its partitions that the migration has kept. */
+    private List<RowChanges> leavesOf(TableDef table, Catalog catalog) {
+        return catalog.leavesOf(table).stream()
+                .flatMap(leaf -> Stream.ofNullable(tables.get(leaf.id())))
+                .map(leaf -> leaf.rows)
+                .toList();
     }
 
     /** Adds statements that fail for what is ambiguous. Returns false if the definitions have changed since. */

@@ -1,0 +1,150 @@
+package org.tarndb.planner.undo;
+
+import static org.tarndb.planner.undo.Conflicts.notExists;
+import static org.tarndb.planner.undo.Conflicts.sameKey;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.command.ddl.DdlGenerator;
+import org.tarndb.planner.undo.KeyCheck.Scope;
+import org.tarndb.planner.undo.RowChanges.Pair;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.TableDef;
+
+/**
+ * The {@link Conflicts} that keep an undo from changing what a newer reference means. {@link ParentCheck} does the same
+ * for a restored one. The current referencing row is {@code t}, and its parent is {@code p}.
+ *
+ * @param child the referencing table, which is not partitioned
+ * @param key a foreign key from before the migration, and so one that holds after the undo
+ */
+record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef key) {
+    /** Rejects a row in which the undo would restore one column of the reference, and keep a later value of another. */
+    void ofMixedColumns() {
+        List<Pair> kept = Lists.filter(child.pairs, pair -> key.columns().contains(pair.beforeOrdinal()));
+        List<Pair> changed = Lists.filter(kept, child.changed::contains);
+        boolean hasDropped = Lists.anyMatch(
+                key.columns(), ordinal -> child.dropped.contains(child.before.columns().get(ordinal)));
+        if (child.isReplaced || key.columns().size() == 1 || kept.isEmpty() || (changed.isEmpty() && !hasDropped)) {
+            return;
+        }
+        long id = child.after.id();
+        conflicts.add(
+                child.after,
+                DdlGenerator.name(child.after) + " t, " + migration().afterItem(id) + ", "
+                        + migration().beforeItem(id),
+                child.isVersion("a", child.after) + " AND " + sameKey("t", child.after, "b", child.before)
+                        + "\n    AND "
+                        + any(kept, pair -> Values.of("t", pair.after()) + " IS NOT NULL AND NOT " + isUnwritten("t", pair))
+                        + (hasDropped ? "" : "\n    AND " + any(changed, pair -> isUnwritten("t", pair) + " AND " + isChanged(pair))),
+                "only some columns of " + describe() + " would return, because others have been written since",
+                "Write the intended reference to these rows, or delete the next statement to mix the two.");
+    }
+
+    /**
+     * Rejects a reference that the undo keeps, if the migration may have given the referenced key to another row.
+     *
+     * @param leaves the partitions of the referenced table, or that table
+     */
+    void ofReassignedKeys(List<RowChanges> leaves) {
+        TableDef referenced = migration().before().requireTable(key.referencedTableId());
+        List<Scope> scopes = RowChanges.keyChecks(leaves);
+        boolean mayHaveMoved = scopes.contains(Scope.WRITTEN) || scopes.contains(Scope.ALL);
+        List<Pair> from = pairs(child, key.columns());
+        for (RowChanges leaf : leaves) {
+            List<Integer> ordinals =
+                    Lists.map(referenced.referencedColumns(key), ordinal -> leaf.before.ordinalOf(referenced, ordinal));
+            List<Pair> to = pairs(leaf, ordinals);
+            boolean mayReassign = key.referencedIndexId() != ForeignKeyDef.PRIMARY_KEY
+                    && ((leaf.hasDeleted && leaf.hasInserted) || Lists.anyMatch(ordinals, leaf::restores));
+            if (!from.isEmpty() && !to.isEmpty() && leaf.needsWrites() && (mayHaveMoved || mayReassign)) {
+                conflicts.add(
+                        child.after,
+                        DdlGenerator.name(child.after) + " t JOIN " + DdlGenerator.name(leaf.after) + " p ON "
+                                + all(Lists.range(to.size()), i -> matches(from.get(i), to.get(i))) + "\n    JOIN "
+                                + migration().afterItem(leaf.after.id()) + " ON "
+                                + sameKey("p", leaf.after, "a", leaf.after),
+                        isReassigned(leaf, to, mayHaveMoved) + isKept(from),
+                        "newer references of " + describe() + " may point to other rows of " + leaf.after.describe()
+                                + " afterward",
+                        "To leave them with their keys, delete the next statement, and correct them afterward.");
+            }
+        }
+    }
+
+    /**
+     * Returns the condition that the parent has its key from the migration. The earlier row with that key is the same
+     * one if it has the same primary key, or differs in nothing else.
+     */
+    private String isReassigned(RowChanges leaf, List<Pair> columns, boolean mayHaveMoved) {
+        List<Pair> changed = Lists.filter(columns, leaf.changed::contains);
+        List<Pair> values = Lists.filter(leaf.pairs, pair -> !leaf.before.primaryKey().contains(pair.beforeOrdinal()));
+        String isSameRow = all(values, pair -> "NOT " + isChanged(pair))
+                + (mayHaveMoved ? "" : "\n        OR " + sameKey("a", leaf.after, "b", leaf.before));
+        return any(changed.isEmpty() ? columns : changed, pair -> isUnwritten("p", pair)) + "\n    AND "
+                + notExists(
+                        migration().beforeItem(leaf.before.id()),
+                        all(columns, pair -> {
+                                    String cast = pair.isRetyped() ? "::text" : "";
+                                    return Values.of("a", pair.after()) + cast + " = " + Values.of("b", pair.before()) + cast;
+                                })
+                                + "\n        AND (" + isSameRow + ")");
+    }
+
+    /** Returns the further conditions that the undo neither restores a reference nor deletes its row. */
+    private String isKept(List<Pair> columns) {
+        long id = child.after.id();
+        if (migration().rows(id, true) == null) {
+            return ""; // Without the migration's rows, any reference may be newer.
+        }
+        String migrated = migration().afterItem(id);
+        return (child.isReplaced
+                        ? ""
+                        : "\n    AND " + notExists(
+                                migrated + " JOIN " + migration().beforeItem(id) + " ON "
+                                        + sameKey("a", child.after, "b", child.before),
+                                child.isVersion("a", child.after) + " AND "
+                                        + all(columns, pair -> isUnwritten("t", pair))))
+                + (child.hasInserted ? "\n    AND " + notExists(migrated, Conflicts.isUnwritten(child)) : "");
+    }
+
+    /** Returns the columns with some earlier ordinals, or none if the migration has dropped one of them. */
+    private static List<Pair> pairs(RowChanges rows, List<Integer> ordinals) {
+        List<Pair> pairs = ordinals.stream().map(rows::pair).filter(Objects::nonNull).toList();
+        return pairs.size() == ordinals.size() ? pairs : List.of();
+    }
+
+    /** Compares a reference with a key. Their later types may have no common operator. */
+    private static String matches(Pair from, Pair to) {
+        String cast = (from.isRetyped() || to.isRetyped()) && !from.after().type().equals(to.after().type()) ? "::text" : "";
+        return Values.of("t", from.after()) + cast + " = " + Values.of("p", to.after()) + cast;
+    }
+
+    private static String isUnwritten(String alias, Pair pair) {
+        return Values.same(Values.of(alias, pair.after()), Values.of("a", pair.after()), pair.after().type());
+    }
+
+    private static String isChanged(Pair pair) {
+        String cast = pair.isRetyped() ? "::text" : "";
+        return Values.differs(
+                Values.of("a", pair.after()) + cast, Values.of("b", pair.before()) + cast, pair.after().type());
+    }
+
+    private static <T> String all(List<T> items, Function<T, String> condition) {
+        return items.isEmpty() ? "true" : String.join(" AND ", Lists.map(items, condition));
+    }
+
+    private static <T> String any(List<T> items, Function<T, String> condition) {
+        return "(" + String.join("\n        OR ", Lists.map(items, condition)) + ")";
+    }
+
+    private String describe() {
+        return "foreign key \"" + key.name() + "\" of " + child.after.describe();
+    }
+
+    private UndoneMigration migration() {
+        return conflicts.migration();
+    }
+}
