@@ -257,7 +257,8 @@ class UndoScriptTest {
     void skipsReusedKey(String migration, String write) throws SQLException {
         migrate(migration);
         undo("BEGIN; " + write + "; CREATE TABLE newer AS SELECT a, c FROM t WHERE id = 2; COMMIT");
-        assertEquals(query("SELECT newer::text FROM newer"), query("SELECT (a, c)::text FROM t WHERE id = 2 AND b <> 2.5"));
+        assertEquals(
+                query("SELECT newer::text FROM newer"), query("SELECT (a, c)::text FROM t WHERE id = 2 AND b <> 2.5"));
     }
 
     @ParameterizedTest
@@ -310,7 +311,9 @@ class UndoScriptTest {
         }
         close();
         open();
-        assertEquals(List.of("1"), query("SELECT count(*) FROM u WHERE tarn_undo_is_reused(1, 'public.u1', id)"));
+        assertEquals(
+                List.of("1"),
+                query("SELECT count(*) FROM u WHERE tarn_has_key(tarn_undo_reused_keys(1, 'public.u1'), id)"));
     }
 
     @ParameterizedTest
@@ -472,6 +475,11 @@ class UndoScriptTest {
             M DROP TABLE u / M UPDATE t SET c = -4 WHERE c = 4 / UPDATE t SET c = 0 WHERE c = -4 / UNDO 2 \
                 / INSERT INTO t VALUES (0, 'n', 0, 4) | !(c)=(4)
             M DROP TABLE u; UPDATE t SET c = -c / DELETE FROM t WHERE id = 4 / INSERT INTO t VALUES (0, 'n', 0, 4) | !(c)=(4).
+            M DROP TABLE u; UPDATE t SET c = -c / DELETE FROM t WHERE id = 4; INSERT INTO t VALUES (4, 'n', 0, -4) \
+                / INSERT INTO t VALUES (0, 'n', 0, 4) | !(c)=(4).
+            M DROP TABLE u; UPDATE t SET c = -c / DELETE FROM t WHERE id = 4; INSERT INTO t VALUES (4, 'n', 0, 4) | !(c)=(4).
+            M DROP TABLE u / M UPDATE t SET c = -c WHERE c IN (4, 5) \
+                / DELETE FROM t WHERE id = 4; INSERT INTO t VALUES (4, 'n', 0, 4) / UNDO 2 | !(c)=(4).
             M DROP TABLE u; UPDATE t SET c = -c / UPDATE t SET c = 4 WHERE id = 4 / UPDATE t SET a = 'n' | (1,1,3) (2,2,4)
             """)
     void neverAttachesRowToAnotherParent(String history, String expected) throws SQLException {
@@ -525,6 +533,7 @@ class UndoScriptTest {
             M UPDATE p SET id = id - 1; INSERT INTO u VALUES (9, 1) | (1,1,,) (2,2,,)
             M UPDATE p SET id = id - 1; INSERT INTO u VALUES (9, 1) / UPDATE u SET v = 5 | !(9)
             M UPDATE p SET id = 7 - id WHERE id > 2 / INSERT INTO u VALUES (9, 3) | !(9)
+            M UPDATE p SET id = 7 - id, code = -code WHERE id > 2 / INSERT INTO u VALUES (9, 3) | !(9)
             M UPDATE p SET id = 7 - id WHERE id > 2 / INSERT INTO u VALUES (9, 1) | (1,1,,) (2,2,,) (9,1,,)
             M ALTER TABLE u DROP CONSTRAINT u_p_fkey; UPDATE p SET id = 7 - id WHERE id > 2 \
                 / INSERT INTO u VALUES (9, 3) | !(9)
@@ -661,7 +670,7 @@ class UndoScriptTest {
         createSmallTable(false);
         migrate("ALTER TABLE u DROP name");
         run(writer, "DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 0)");
-        run(session, script().replaceAll("tarn_undo_is_reused\\(.*?\\)", "($0 AND t.id <> 2)"));
+        run(session, script().replaceAll("tarn_has_key.*?t.id\\)", "($0 AND t.id <> 2)"));
         assertEquals(List.of("a", "b", "c"), query("SELECT name FROM u ORDER BY id"));
     }
 

@@ -1,6 +1,7 @@
 package org.tarndb.planner.migration;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,8 @@ public final class SessionMigration implements MigrationSession {
     private final StageChoice choice;
     /** The checks of the committed rows that must hold until the transaction ends. */
     private final Map<Object, BiConsumer<DatabaseVersion, Cancellation>> checks = new LinkedHashMap<>(0);
+
+    private final Map<Object, Object> kept = new HashMap<>(0);
 
     private boolean isStartingJob;
 
@@ -381,6 +384,7 @@ public final class SessionMigration implements MigrationSession {
         names.clear();
         counts.clear();
         checks.clear();
+        kept.clear();
         fallback.onEnd();
         hasEffects = false;
         plainWrite = null;
@@ -464,6 +468,11 @@ public final class SessionMigration implements MigrationSession {
         if (host.open() != null) {
             checks.put(key, check);
         }
+    }
+
+    /** Returns a value that is computed once for the open transaction. Like a check, it may keep versions. */
+    public <T> T keep(Object key, Class<T> type, Supplier<T> factory) {
+        return host.open() == null ? factory.get() : type.cast(kept.computeIfAbsent(key, any -> factory.get()));
     }
 
     private void runChecks(DatabaseVersion version, Cancellation cancellation) {

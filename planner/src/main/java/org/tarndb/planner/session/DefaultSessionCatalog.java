@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Cast;
@@ -20,7 +21,6 @@ import org.tarndb.planner.deparse.Deparser;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionInfo;
@@ -29,8 +29,6 @@ import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.planner.undo.KeyCheck;
 import org.tarndb.planner.undo.ReusedKeys;
 import org.tarndb.planner.undo.UndoScript;
-import org.tarndb.txn.Transaction;
-import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.planner.undo.UndoneMigration;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -46,6 +44,7 @@ import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.Transaction;
 
 /** The implementation of {@link SessionCatalog}. */
 record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, SessionSettings settings)
@@ -105,8 +104,7 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     }
 
     @Override
-    public void checkUndoKeys(
-            long migrationId, String table, String rows, EvaluationContext context) {
+    public void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context) {
         try (Pin pin = engine.database().stores().pin()) {
             checkUntilCommit(
                     List.of(migrationId, table, rows),
@@ -121,27 +119,22 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     }
 
     @Override
-    public boolean isReusedKey(Arguments call) {
-        record Lookup(Object migrationId, String table, long userId, List<RestorePoint> points) {}
+    public List<byte[]> reusedKeys(long migrationId, String table, EvaluationContext context) {
+        Authorizer user = user(context);
         Transaction writing = transaction.writing();
-        DatabaseVersion version = writing == null
-                ? engine.database().confirmedVersion()
-                : writing.migrations().migration().inputVersion();
-        Lookup lookup = new Lookup(
-                call.value(0),
-                call.text(1),
-                settings.identity().current().id(),
-                version.catalog().restorePoints());
-        return call.cached(lookup, ReusedKeys.class, () -> {
-                    try (Pin pin = engine.database().stores().pin()) {
-                        return ReusedKeys.of(
-                                UndoneMigration.find(engine.database(), call.integer(0)),
-                                version,
-                                user(call.context()),
-                                call);
-                    }
-                })
-                .contains(call);
+        SessionMigration migration = transaction.migration();
+        Supplier<ReusedKeys> keys = () -> ReusedKeys.of(
+                UndoneMigration.find(engine.database(), migrationId), table, user, context.cancellation());
+        try (Pin pin = engine.database().stores().pin()) {
+            // Finding a history can read whole tables, which the last round must not do.
+            return (migration == null
+                            ? keys.get()
+                            : migration.keep(List.of(migrationId, table, user.userId()), ReusedKeys.class, keys))
+                    .at(
+                            writing == null
+                                    ? engine.database().confirmedVersion()
+                                    : writing.migrations().migration().inputVersion());
+        }
     }
 
     private void checkUntilCommit(

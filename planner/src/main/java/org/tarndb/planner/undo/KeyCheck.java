@@ -30,7 +30,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     enum Scope {
         /** Rejects a later change to the key of a row whose values the undo restores. */
         DAMAGED,
-        /** Rejects a key that may or may not belong to a newer row. {@link ReusedKeys} has those that do. */
+        /** Rejects a key that may or may not belong to a newer row. The script skips those that do. */
         REUSED,
         /** See {@link ParentCheck}. */
         PARENTS,
@@ -78,11 +78,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
      * @param selection the name of a {@link Scope}
      */
     public static BiConsumer<DatabaseVersion, Cancellation> of(
-            UndoneMigration migration,
-            String name,
-            String selection,
-            Authorizer user,
-            Cancellation cancellation) {
+            UndoneMigration migration, String name, String selection, Authorizer user, Cancellation cancellation) {
         Scope scope = Arrays.stream(Scope.values())
                 .filter(value -> value.name().equalsIgnoreCase(selection))
                 .findFirst()
@@ -96,8 +92,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                 : new KeyCheck(migration, root, scope, cancellation);
     }
 
-    private KeyCheck(
-            UndoneMigration migration, TableDef root, Scope scope, Cancellation cancellation) {
+    private KeyCheck(UndoneMigration migration, TableDef root, Scope scope, Cancellation cancellation) {
         this.migration = migration;
         this.root = root;
         this.scope = scope;

@@ -75,13 +75,10 @@ final class KeyHistory {
     private void cancel(UndoneMigration later, UndoneMigration undo, Cancellation cancellation) {
         long id = later.entry().id();
         cancelled.add(id);
-        List<Change> changes =
-                Lists.filter(migration.point().keyLog(root.id()).changes(), change -> change.migrationId() == id);
-        if (changes.isEmpty()) {
-            return;
-        }
         // No log shows what has happened to a key while the table had another.
-        boolean isRekeyed = Lists.anyMatch(changes, change -> change.kind() == Kind.REKEYED);
+        boolean isRekeyed = Lists.anyMatch(
+                migration.point().keyLog(root.id()).changes(),
+                change -> change.migrationId() == id && change.kind() == Kind.REKEYED);
         boolean isReversed = isRekeyed;
         for (StoredRows leaf : leaves.values()) {
             StoredRows earlier = later.rows(leaf.table().id(), false);

@@ -47,6 +47,8 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     /** The rows of each referenced table that the previous call has seen. */
     private final Map<ReferencedColumns, Map<Long, StoredRows>> checked = new HashMap<>();
 
+    private final Map<Long, ReusedKeys> reused = new HashMap<>();
+
     /** The results of {@link #findUnreturnedKeys}. */
     private final Map<ReferencedColumns, Set<String>> unreturned = new HashMap<>();
 
@@ -94,9 +96,10 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             byte[] changed = change.after();
             if (row != null && (changed == null || earlier.differs(row, migrated, changed, ordinals))) {
                 byte[] returned = restored.get(change.key());
+                byte[] kept = written.get(change.key()); // A row that had the key before the undo may be a newer one.
                 if (returned == null
                         || earlier.differs(row, restored, returned, ordinals)
-                        || (changed == null && written.get(change.key()) != null)) {
+                        || (kept != null && (changed == null || !earlier.differs(row, written, kept, ordinals)))) {
                     return false;
                 }
             }
@@ -179,16 +182,14 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             }
             List<Integer> ordinals = Objects.requireNonNull(parent.ordinalsIn(leaf, before));
             StoredRows now = new StoredRows(table, data);
-            DiffCursor<byte[]> change = now.changesSince(seen.getOrDefault(leaf.id(), migrated), cancellation);
-            while (change.next()) {
+            List<Integer> later = parent.ordinalsIn(migrated.table(), before);
+            BiConsumer<byte[], byte @Nullable []> onWritten = (key, row) -> {
                 cancellation.throwIfCancelled();
-                byte[] old = earlier.get(change.key());
-                byte[] overwritten = migrated.get(change.key());
-                byte[] row = change.after();
+                byte[] old = earlier.get(key);
+                byte[] overwritten = migrated.get(key);
                 if (old == null || overwritten == null || !earlier.differs(old, migrated, overwritten, ordinals)) {
-                    continue;
+                    return;
                 }
-                List<Integer> later = parent.ordinalsIn(migrated.table(), before);
                 if (row == null
                         || (earlier.differs(old, now, row, ordinals)
                                 && (later == null || migrated.differs(overwritten, now, row, later)))) {
@@ -198,7 +199,14 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
                         keys.add(KeyLog.encode(parent.codec(before).encode(values)));
                     }
                 }
+            };
+            DiffCursor<byte[]> change = now.changesSince(seen.getOrDefault(leaf.id(), migrated), cancellation);
+            while (change.next()) {
+                onWritten.accept(change.key(), change.after());
             }
+            reused.computeIfAbsent(leaf.id(), id -> new ReusedKeys(migration, migrated.table(), cancellation))
+                    .at(version)
+                    .forEach(key -> onWritten.accept(key, null));
             seen.put(leaf.id(), now);
         }
         return keys;

@@ -26,7 +26,8 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
         List<Pair> kept = Lists.filter(child.pairs, pair -> key.columns().contains(pair.beforeOrdinal()));
         List<Pair> changed = Lists.filter(kept, child.changed::contains);
         boolean hasDropped = Lists.anyMatch(
-                key.columns(), ordinal -> child.dropped.contains(child.before.columns().get(ordinal)));
+                key.columns(),
+                ordinal -> child.dropped.contains(child.before.columns().get(ordinal)));
         if (child.isReplaced || key.columns().size() == 1 || kept.isEmpty() || (changed.isEmpty() && !hasDropped)) {
             return;
         }
@@ -37,8 +38,13 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
                         + migration().beforeItem(id),
                 child.isVersion("a", child.after) + " AND " + sameKey("t", child.after, "b", child.before)
                         + "\n    AND "
-                        + any(kept, pair -> Values.of("t", pair.after()) + " IS NOT NULL AND NOT " + isUnwritten("t", pair))
-                        + (hasDropped ? "" : "\n    AND " + any(changed, pair -> isUnwritten("t", pair) + " AND " + isChanged(pair))),
+                        + any(
+                                kept,
+                                pair -> Values.of("t", pair.after()) + " IS NOT NULL AND NOT " + isUnwritten("t", pair))
+                        + (hasDropped
+                                ? ""
+                                : "\n    AND "
+                                        + any(changed, pair -> isUnwritten("t", pair) + " AND " + isChanged(pair))),
                 "only some columns of " + describe() + " would return, because others have been written since",
                 "Write the intended reference to these rows, or delete the next statement to mix the two.");
     }
@@ -80,7 +86,8 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
      */
     private String isReassigned(RowChanges leaf, List<Pair> columns, boolean mayHaveMoved) {
         List<Pair> changed = Lists.filter(columns, leaf.changed::contains);
-        List<Pair> values = Lists.filter(leaf.pairs, pair -> !leaf.before.primaryKey().contains(pair.beforeOrdinal()));
+        List<Pair> values =
+                Lists.filter(leaf.pairs, pair -> !leaf.before.primaryKey().contains(pair.beforeOrdinal()));
         String isSameRow = all(values, pair -> "NOT " + isChanged(pair))
                 + (mayHaveMoved ? "" : "\n        OR " + sameKey("a", leaf.after, "b", leaf.before));
         return any(changed.isEmpty() ? columns : changed, pair -> isUnwritten("p", pair)) + "\n    AND "
@@ -88,7 +95,8 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
                         migration().beforeItem(leaf.before.id()),
                         all(columns, pair -> {
                                     String cast = pair.isRetyped() ? "::text" : "";
-                                    return Values.of("a", pair.after()) + cast + " = " + Values.of("b", pair.before()) + cast;
+                                    return Values.of("a", pair.after()) + cast + " = " + Values.of("b", pair.before())
+                                            + cast;
                                 })
                                 + "\n        AND (" + isSameRow + ")");
     }
@@ -102,34 +110,44 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
         String migrated = migration().afterItem(id);
         return (child.isReplaced
                         ? ""
-                        : "\n    AND " + notExists(
-                                migrated + " JOIN " + migration().beforeItem(id) + " ON "
-                                        + sameKey("a", child.after, "b", child.before),
-                                child.isVersion("a", child.after) + " AND "
-                                        + all(columns, pair -> isUnwritten("t", pair))))
+                        : "\n    AND "
+                                + notExists(
+                                        migrated + " JOIN " + migration().beforeItem(id) + " ON "
+                                                + sameKey("a", child.after, "b", child.before),
+                                        child.isVersion("a", child.after) + " AND "
+                                                + all(columns, pair -> isUnwritten("t", pair))))
                 + (child.hasInserted ? "\n    AND " + notExists(migrated, Conflicts.isUnwritten(child)) : "");
     }
 
     /** Returns the columns with some earlier ordinals, or none if the migration has dropped one of them. */
     private static List<Pair> pairs(RowChanges rows, List<Integer> ordinals) {
-        List<Pair> pairs = ordinals.stream().map(rows::pair).filter(Objects::nonNull).toList();
+        List<Pair> pairs =
+                ordinals.stream().map(rows::pair).filter(Objects::nonNull).toList();
         return pairs.size() == ordinals.size() ? pairs : List.of();
     }
 
     /** Compares a reference with a key. Their later types may have no common operator. */
     private static String matches(Pair from, Pair to) {
-        String cast = (from.isRetyped() || to.isRetyped()) && !from.after().type().equals(to.after().type()) ? "::text" : "";
+        String cast = (from.isRetyped() || to.isRetyped())
+                        && !from.after().type().equals(to.after().type())
+                ? "::text"
+                : "";
         return Values.of("t", from.after()) + cast + " = " + Values.of("p", to.after()) + cast;
     }
 
     private static String isUnwritten(String alias, Pair pair) {
-        return Values.same(Values.of(alias, pair.after()), Values.of("a", pair.after()), pair.after().type());
+        return Values.same(
+                Values.of(alias, pair.after()),
+                Values.of("a", pair.after()),
+                pair.after().type());
     }
 
     private static String isChanged(Pair pair) {
         String cast = pair.isRetyped() ? "::text" : "";
         return Values.differs(
-                Values.of("a", pair.after()) + cast, Values.of("b", pair.before()) + cast, pair.after().type());
+                Values.of("a", pair.after()) + cast,
+                Values.of("b", pair.before()) + cast,
+                pair.after().type());
     }
 
     private static <T> String all(List<T> items, Function<T, String> condition) {

@@ -4,7 +4,6 @@ import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +49,7 @@ final class RowChanges {
     boolean hasInserted;
     /** Whether the unchanged columns tell the removed and changed rows apart, so that none can have taken another's key. */
     private boolean areIdentified;
-    /** Whether the changed rows may have exchanged their values. */
+    /** Whether the changed rows may have exchanged the values of a column. */
     private boolean arePermuted;
     /** Whether the rows differ and have no common key. All of them then count as deleted and inserted. */
     boolean isReplaced;
@@ -129,7 +128,7 @@ final class RowChanges {
                 unchanged.add(values.get(i).beforeOrdinal);
             }
         }
-        arePermuted = !changed.isEmpty() && Arrays.stream(balances).allMatch(balance -> balance == 0);
+        arePermuted = Lists.anyMatch(Lists.range(differs.length), i -> differs[i] && balances[i] == 0);
         Set<Long> seen = new HashSet<>();
         areIdentified = Lists.allMatch(
                 sample, key -> seen.add(old.hash(Objects.requireNonNull(old.get(key)), before, unchanged)));
@@ -198,15 +197,16 @@ final class RowChanges {
 
     /**
      * Returns the condition that row {@code a} or {@code b} is a version of the current row {@code t}. No statement
-     * pairs current rows in any other way.
+     * pairs current rows in any other way. The subquery reads the key log once for each run, outside parallel workers.
      *
      * @param current the definition of {@code t} at that point of the script
      */
     String isVersion(String alias, TableDef current) {
         return Conflicts.sameKey("t", current, alias, alias.equals("a") ? after : before)
                 + (after.hasPrimaryKey()
-                        ? " AND NOT tarn_undo_is_reused(" + migration.entry().id() + ", "
-                                + quoteLiteral(DdlGenerator.name(after)) + ", "
+                        ? "\n        AND NOT tarn_has_key((SELECT tarn_undo_reused_keys("
+                                + migration.entry().id() + ", "
+                                + quoteLiteral(DdlGenerator.name(after)) + ")), "
                                 + String.join(", ", Values.key("t", current)) + ")"
                         : "");
     }
@@ -230,7 +230,11 @@ final class RowChanges {
         int later = after.ordinalOfNumber(before.columnNumber(ordinal));
         return later < 0
                 ? null
-                : new Pair(ordinal, before.columns().get(ordinal), later, after.columns().get(later));
+                : new Pair(
+                        ordinal,
+                        before.columns().get(ordinal),
+                        later,
+                        after.columns().get(later));
     }
 
     /** Returns whether the undo may restore values of an earlier column in rows that the migration has kept. */

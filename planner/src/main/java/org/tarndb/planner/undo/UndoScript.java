@@ -315,7 +315,8 @@ public final class UndoScript {
             }
         }
         for (TableUndo table : tables.values()) {
-            for (ForeignKeyDef key : table.rows.before.isPartitioned() ? List.<ForeignKeyDef>of() : table.rows.before.foreignKeys()) {
+            for (ForeignKeyDef key :
+                    table.rows.before.isPartitioned() ? List.<ForeignKeyDef>of() : table.rows.before.foreignKeys()) {
                 ReferenceConflicts references = new ReferenceConflicts(conflicts, table.rows, key);
                 references.ofMixedColumns();
                 references.ofReassignedKeys(leavesOf(before.requireTable(key.referencedTableId()), before));

@@ -280,7 +280,8 @@ class UndoModelTest {
                         && race.startedWrites < writes
                         && random.nextInt(turnsPerWrite) == 0) {
                     Statement write = race.isUndo && migrating != null && random.nextBoolean()
-                            ? workload.reuseKey(world().now(), race.tables.iterator().next())
+                            ? workload.reuseKey(
+                                    world().now(), race.tables.iterator().next())
                             : workload.write(world().now());
                     race.startedWrites++;
                     writing = instance.writing.submit(

@@ -379,7 +379,8 @@ final class UndoWorkload {
         String name = table.name();
         if (random.nextBoolean()) {
             return new Statement(
-                    "WITH d AS (DELETE FROM %1$s WHERE id = %2$d RETURNING *) INSERT INTO %1$s TABLE d".formatted(name, key),
+                    "WITH d AS (DELETE FROM %1$s WHERE id = %2$d RETURNING *) INSERT INTO %1$s TABLE d"
+                            .formatted(name, key),
                     tableNumber,
                     target -> {
                         if (!target.table(name).rows().containsKey(key)) {
@@ -389,16 +390,15 @@ final class UndoWorkload {
                         return 1;
                     });
         }
-            Statement insert = insert(tableNumber, table, key);
-            return new Statement(
-                    "WITH d AS (DELETE FROM %s WHERE id = %d RETURNING id) ".formatted(name, key)
-                            + insert.sql()
-                                    .replaceFirst("VALUES \\((.*)\\)", "SELECT $1 FROM (SELECT count(*) FROM d) n"),
-                    tableNumber,
-                    target -> {
-                        target.table(name).rows().remove(key);
-                        return insert.applyTo(target);
-                    });
+        Statement insert = insert(tableNumber, table, key);
+        return new Statement(
+                "WITH d AS (DELETE FROM %s WHERE id = %d RETURNING id) ".formatted(name, key)
+                        + insert.sql().replaceFirst("VALUES \\((.*)\\)", "SELECT $1 FROM (SELECT count(*) FROM d) n"),
+                tableNumber,
+                target -> {
+                    target.table(name).rows().remove(key);
+                    return insert.applyTo(target);
+                });
     }
 
     private static Statement changeKey(int tableNumber, String name, int key, int newKey) {

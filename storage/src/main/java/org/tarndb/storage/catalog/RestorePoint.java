@@ -150,11 +150,15 @@ public record RestorePoint(
         List<byte[]> keys = new ArrayList<>();
         for (RestorePoint point : later) {
             RestorePoint old = known.getOrDefault(point.migrationId, point);
-            point.keyLogs.forEach((id, log) -> log.changes()
-                    .subList(old.keyLog(id).changes().size(), log.changes().size())
-                    .stream()
-                    .filter(change -> change.kind() == KeyLog.Kind.TAKEN)
-                    .forEach(change -> keys.add(KeyLog.decode(change.key()))));
+            point.keyLogs.forEach(
+                    (id, log) -> log
+                            .changes()
+                            .subList(
+                                    old.keyLog(id).changes().size(),
+                                    log.changes().size())
+                            .stream()
+                            .filter(change -> change.kind() == KeyLog.Kind.TAKEN)
+                            .forEach(change -> keys.add(KeyLog.decode(change.key()))));
         }
         return keys;
     }

@@ -2,10 +2,16 @@ package org.tarndb.planner.function.builtin;
 
 import static org.tarndb.planner.function.builtin.SystemFunctions.services;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.RowAddresses;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -38,17 +44,19 @@ final class UndoFunctions implements FunctionLibrary {
                         "tarn_undo_check_keys(id bigint, name text, selection text) -> boolean",
                         "Fails the transaction if an undo [cannot pair](undo.md#changed-keys) the rows of a table.",
                         a -> {
-                            services(a)
-                                    .catalog()
-                                    .checkUndoKeys(a.integer(0), a.text(1), a.text(2), a.context());
+                            services(a).catalog().checkUndoKeys(a.integer(0), a.text(1), a.text(2), a.context());
                             return true;
                         })
                 .volatileResult();
         d.scalar(
-                        "tarn_undo_is_reused(id bigint, name text, any...) -> boolean",
-                        "Whether a newer row has [taken a primary key](undo.md#reused-keys) since a migration.",
-                        a -> services(a).catalog().isReusedKey(a))
+                        "tarn_undo_reused_keys(id bigint, name text) -> bytea[]",
+                        "The primary keys that newer rows have [taken](undo.md#reused-keys) since a migration.",
+                        a -> services(a).catalog().reusedKeys(a.integer(0), a.text(1), a.context()))
                 .stable();
+        d.scalar(
+                "tarn_has_key(keys bytea[], any...) -> boolean",
+                "Whether a result of `tarn_undo_reused_keys` has the key with these values.",
+                UndoFunctions::hasKey);
         d.scalar(
                         "tarn_undo_verify(id bigint) -> boolean",
                         "Fails unless the definitions that a migration changed have their earlier form.",
@@ -67,6 +75,19 @@ final class UndoFunctions implements FunctionLibrary {
                 "tarn_row_key(tid) -> bytea",
                 "The part of a `ctid` that updates preserve.",
                 a -> RowAddresses.rowKey((String) a.value(0)));
+    }
+
+    private static Object hasKey(Arguments a) {
+        List<@Nullable Object> keys = SqlType.elements(a.value(0));
+        if (keys.isEmpty()) {
+            return false;
+        }
+        KeyCodec codec = a.cached(a.count(), KeyCodec.class, () -> {
+            List<Integer> parts = Lists.range(a.count() - 1);
+            return KeyCodec.of(Lists.map(parts, part -> new KeyPart(a.type(part + 1), false, false, false)), parts);
+        });
+        byte[] key = codec.encode(Arrays.copyOfRange(a.toArray(), 1, a.count()));
+        return Collections.binarySearch(keys, key, (x, y) -> Arrays.compareUnsigned((byte[]) x, (byte[]) y)) >= 0;
     }
 
     private static Object fail(Arguments a) {
