@@ -46,7 +46,7 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
                                 : "\n    AND "
                                         + any(changed, pair -> isUnwritten("t", pair) + " AND " + isChanged(pair))),
                 "only some columns of " + describe() + " would return, because others have been written since",
-                "Write the intended reference to these rows, or delete the next statement to mix the two.");
+                "Give these rows their earlier references, or delete the next statement and correct them afterward.");
     }
 
     /**

@@ -24,7 +24,7 @@ public final class ReusedKeys {
         return new ReusedKeys(migration, table, cancellation);
     }
 
-    /** Returns the stored keys that have been taken up to a version, in ascending order. */
+    /** Returns the stored keys that newer rows have in a version, in ascending order. */
     public List<byte[]> at(DatabaseVersion version) {
         return history.at(version).reused.stream()
                 .filter(key -> KeyHistory.tableId(key) == tableId)
