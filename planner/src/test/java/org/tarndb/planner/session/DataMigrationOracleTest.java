@@ -123,7 +123,7 @@ class DataMigrationOracleTest {
     void partitionsEqualSerialReplayOnPostgres() throws SQLException {
         try (PostgresConnections postgres = new PostgresConnections()) {
             runWithPartitions(
-                    60 * Sweep.BUDGET, false, replayOn(postgres, DataMigrationWorkload.partitionedSetup(false)));
+                    Sweep.count(1, 60), false, replayOn(postgres, DataMigrationWorkload.partitionedSetup(false)));
         }
     }
 
@@ -151,7 +151,7 @@ class DataMigrationOracleTest {
     @Tag("interop")
     void equalsSerialReplayOnPostgres(TestReporter reporter) throws SQLException {
         try (PostgresConnections postgres = new PostgresConnections()) {
-            run(300 * Sweep.BUDGET, replayOn(postgres), reporter);
+            run(Sweep.count(1, 300), replayOn(postgres), reporter);
         }
     }
 

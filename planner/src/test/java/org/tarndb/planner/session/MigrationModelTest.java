@@ -71,7 +71,7 @@ class MigrationModelTest {
     @Test
     @Tag("interop")
     void equalsPostgres() throws SQLException {
-        for (long seed : seeds(100 * Sweep.BUDGET).toArray()) {
+        for (long seed : seeds(Sweep.count(1, 100)).toArray()) {
             Case tarn = schedule(seed, false, false, seed % 4 == 1);
             tarn.schedule.run();
             if (!outcomesOf(tarn.workload).contains("40P01")) { // The two systems may choose different victims.

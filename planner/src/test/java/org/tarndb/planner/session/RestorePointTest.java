@@ -237,7 +237,9 @@ class RestorePointTest {
         run("ALTER TABLE t DROP v");
         assertEquals(2, keyWatchers().kept().size());
         run("SELECT tarn_purge_restore_points(1)");
-        assertEquals(List.of(0), keyWatchers().kept().stream().map(KeyWatchers.Kept::point).toList());
+        assertEquals(
+                List.of(0),
+                keyWatchers().kept().stream().map(KeyWatchers.Kept::point).toList());
     }
 
     private KeyWatchers.OfTable keyWatchers() {

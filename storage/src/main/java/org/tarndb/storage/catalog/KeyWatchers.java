@@ -28,7 +28,10 @@ public final class KeyWatchers {
      * @param points the positions of the restore points that log it
      */
     public record Parent(
-            ReferencedColumns columns, KeyCodec codec, @Nullable List<Integer> ordinals, List<Integer> points) {}
+            ReferencedColumns columns,
+            KeyCodec codec,
+            @Nullable List<Integer> ordinals,
+            List<Integer> points) {}
 
     /** The logs for one definition of a table. The lists must not be modified. */
     public record OfTable(TableDef table, List<Kept> kept, List<Parent> parents) {}
@@ -100,7 +103,8 @@ public final class KeyWatchers {
                 boolean keepsColumns = RestorePoint.keepsColumns(earlier, later);
                 List<TableDef> levels = point.after().withAncestors(later);
                 if (!keepsColumns || table.beforeId() != table.afterId() || levels.size() > 1) {
-                    found.kept.add(new Kept(position, levels.get(levels.size() - 1).id(), table, keepsColumns));
+                    found.kept.add(
+                            new Kept(position, levels.get(levels.size() - 1).id(), table, keepsColumns));
                 }
             }
         }

@@ -30,7 +30,10 @@ record ObjectGraph(
         IdMap<TableDef> shadows,
         Migrations migrations) {
     /** The shadow table with the history of migrations, or 0, and the restore points in commit order. */
-    record Migrations(long historyId, List<RestorePoint> points, @Nullable KeyWatchers watchers) {
+    record Migrations(
+            long historyId,
+            List<RestorePoint> points,
+            @Nullable KeyWatchers watchers) {
         static final Migrations NONE = new Migrations(0, List.of(), null);
 
         Migrations with(long newHistoryId, List<RestorePoint> newPoints) {

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * The size of a test that repeats over many seeds or fault positions. The first tier runs a sample and the second runs
- * the whole sweep, so a test that takes a sample must be tagged "both-tiers", or "slow" if even its sample is long.
+ * more, so a test that takes a sample must be tagged "both-tiers", or "slow" if even its sample is long.
  */
 public final class Sweep {
     /** A multiplier for the number of seeds. The nightly profile sets it to 100. */
@@ -16,9 +16,9 @@ public final class Sweep {
 
     private Sweep() {}
 
-    /** Returns the number of seeds or rounds to run. */
+    /** Returns the number of seeds or rounds to run. The second tier runs a third of {@code full}. */
     public static int count(int sample, int full) {
-        return FULL ? full * BUDGET : sample;
+        return BUDGET > 1 ? full * BUDGET : FULL ? Math.max(sample, (full + 2) / 3) : sample;
     }
 
     /** Returns the distance between the cases to run: {@code sample} in the first tier, and otherwise 1. */

@@ -146,7 +146,9 @@ public final class ChangedKeys {
     private static boolean isAffected(DatabaseVersion tip, Kept kept, byte[] key) {
         try {
             byte[] after = row(tip.table(kept.table().afterId()), key);
-            return after != null && !(kept.keepsColumns() && Arrays.equals(row(tip.table(kept.table().beforeId()), key), after));
+            return after != null
+                    && !(kept.keepsColumns()
+                            && Arrays.equals(row(tip.table(kept.table().beforeId()), key), after));
         } catch (TarnException e) {
             FileErrors.requireDamage(e); // A damaged restore point must not fail the application's writes.
             return true;
