@@ -31,6 +31,8 @@ public final class Ledger {
     private final Map<Long, Optional<OrderValues>> committed = new ConcurrentHashMap<>();
     private final Map<Long, Optional<OrderValues>> pending = new ConcurrentHashMap<>();
     private final Set<Long> deleted = ConcurrentHashMap.newKeySet();
+    private final Set<Long> reused = ConcurrentHashMap.newKeySet();
+    private volatile int maxReusedKeys = -1;
     private final LongAdder commitCount = new LongAdder();
 
     public Ledger(Orders orders) {
@@ -123,6 +125,19 @@ public final class Ledger {
     /** Returns whether a row with this key has ever been deleted. */
     boolean wasDeleted(long key) {
         return deleted.contains(key);
+    }
+
+    /** Limits the number of distinct keys that writers insert again after a deletion. */
+    void limitReusedKeys(int count) {
+        maxReusedKeys = count;
+    }
+
+    /** Returns whether a writer may write a key. Counts it toward the limit if its row has been deleted. */
+    boolean tryUse(long key) {
+        return maxReusedKeys < 0
+                || !wasDeleted(key)
+                || reused.contains(key)
+                || (reused.size() < maxReusedKeys && reused.add(key));
     }
 
     /** Returns every key that was loaded or committed, including keys of deleted rows. */

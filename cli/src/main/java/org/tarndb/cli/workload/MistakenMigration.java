@@ -25,6 +25,7 @@ public record MistakenMigration(Workload workload, Target target, Ledger ledger,
 
     /** Measures the migration and its undo. */
     public List<RunResult> runAndUndo() throws SQLException, InterruptedException {
+        ledger.limitReusedKeys(900); // A restore point records 1,000, which unthrottled writers would exceed.
         target.execute("ALTER TABLE %1$s ADD o_invoice text; UPDATE %1$s SET o_invoice = '%2$s' || o_orderkey"
                 .formatted(target.table(), INVOICE_PREFIX));
         console.println("Running a mistaken migration under load%n%n%s", SCRIPT);

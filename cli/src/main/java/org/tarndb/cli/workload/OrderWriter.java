@@ -130,6 +130,9 @@ final class OrderWriter implements AutoCloseable {
             key = randomOwnKey(random.nextInt(2));
             delete = random.nextBoolean();
         } while (delete && ledger.get(key) == null);
+        if (!ledger.tryUse(key)) {
+            return;
+        }
         OrderValues old = ledger.get(key);
         int lineItems = old != null ? old.lineItems() : ledger.orders().hasLineItems() ? 1 : 0;
         write(key, delete ? null : randomValues(nextReferenceSeed++, lineItems));
