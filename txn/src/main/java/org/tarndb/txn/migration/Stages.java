@@ -73,7 +73,7 @@ public final class Stages {
     /** The round that has run the newest stage, or null once another has started. */
     private @Nullable Completed reusable;
 
-    private DatabaseVersion roundVersion = DatabaseVersion.empty();
+    private @Nullable DatabaseVersion roundVersion;
 
     Stages(Migration migration, TransactionState transaction) {
         this.migration = migration;
@@ -102,7 +102,7 @@ public final class Stages {
 
     /** Returns the version of the latest round. */
     DatabaseVersion roundVersion() {
-        return roundVersion;
+        return Objects.requireNonNull(roundVersion);
     }
 
     private long idleNanos() {
@@ -631,7 +631,7 @@ public final class Stages {
     void close() {
         shadowIds.forEach(transaction.context().abandonedObjects::addShadow);
         shadowIds.clear();
-        roundVersion = DatabaseVersion.empty();
+        roundVersion = null;
         reusable = null;
         tables.clear();
     }
