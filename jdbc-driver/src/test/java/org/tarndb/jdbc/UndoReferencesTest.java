@@ -53,7 +53,7 @@ class UndoReferencesTest {
 
     @Test
     void referencesKeepTheirParents() throws SQLException {
-        int schedules = Integer.getInteger("schedules", 40);
+        int schedules = Integer.getInteger("schedules", 60);
         int first = Integer.getInteger("seed", 0);
         int undone = 0;
         for (int seed = first; seed < first + schedules; seed++) {
