@@ -3,14 +3,9 @@
 /*tarn ALTER JOB indexed_id WAIT */;
 SELECT sum(n) FROM adopted;
 SELECT * FROM rekeyed ORDER BY id;
-/*tarn CREATE FUNCTION reused_keys() RETURNS text LANGUAGE plpgsql AS $$
-DECLARE detail text; BEGIN
-    PERFORM tarn_undo_check_keys(id, 'public.rekeyed', 'reused')
-        FROM information_schema.tarn_migrations WHERE application_name = 'checkpointed'; RETURN 'none'; EXCEPTION
-    WHEN object_not_in_prerequisite_state THEN GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL; RETURN detail; END
-$$ */;
-/*tarn SELECT reused_keys() */;
-/*postgresql SELECT 'The rows include (1), (2).' */;
+/*tarn SELECT r.id FROM rekeyed r WHERE tarn_has_key((SELECT tarn_undo_reused_keys(id, 'public.rekeyed')
+    FROM information_schema.tarn_migrations WHERE application_name = 'checkpointed'), r.id) ORDER BY 1 */;
+/*postgresql SELECT generate_series(1, 2) AS id */;
 /*tarn CREATE FUNCTION replaced_parents() RETURNS text LANGUAGE plpgsql AS $$
 DECLARE detail text; BEGIN
     PERFORM tarn_undo_check_keys(id, 'public.returned', 'damaged'), tarn_undo_check_keys(id, 'public.child', 'parents')
