@@ -314,6 +314,7 @@ class UndoScriptTest {
         assertEquals(
                 List.of("1"),
                 query("SELECT count(*) FROM u WHERE tarn_has_key(tarn_undo_reused_keys(1, 'public.u1'), id)"));
+        assertEquals("42809", assertThrows(SQLException.class, () -> query("SELECT tarn_undo_reused_keys(1, 'public.u')")).getSQLState());
     }
 
     @ParameterizedTest

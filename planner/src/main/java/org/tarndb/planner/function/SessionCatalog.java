@@ -37,7 +37,7 @@ public interface SessionCatalog {
     /** Throws, now or at the transaction's commit, if an undo cannot pair some rows of a table by their keys. */
     void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context);
 
-    /** Returns the sorted keys that newer rows have taken since a migration, in the version of the statement's rows. */
+    /** Returns the sorted keys that newer rows have taken since a migration, up to a stage's round or else now. */
     List<byte[]> reusedKeys(long migrationId, String table, EvaluationContext context);
 
     /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */

@@ -27,7 +27,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.planner.undo.KeyCheck;
-import org.tarndb.planner.undo.ReusedKeys;
+import org.tarndb.planner.undo.KeyHistory;
 import org.tarndb.planner.undo.UndoScript;
 import org.tarndb.planner.undo.UndoneMigration;
 import org.tarndb.storage.catalog.Authorizer;
@@ -36,6 +36,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
@@ -106,35 +107,38 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
     @Override
     public void checkUndoKeys(long migrationId, String table, String rows, EvaluationContext context) {
         try (Pin pin = engine.database().stores().pin()) {
+            UndoneMigration undone = UndoneMigration.find(engine.database(), migrationId);
             checkUntilCommit(
                     List.of(migrationId, table, rows),
-                    KeyCheck.of(
-                            UndoneMigration.find(engine.database(), migrationId),
-                            table,
-                            rows,
-                            user(context),
-                            context.cancellation()),
+                    KeyCheck.of(undone, table, rows, user(context), kept -> keyHistory(undone, kept, context), context.cancellation()),
                     context);
         }
     }
 
     @Override
     public List<byte[]> reusedKeys(long migrationId, String table, EvaluationContext context) {
-        Authorizer user = user(context);
         Transaction writing = transaction.writing();
-        SessionMigration migration = transaction.migration();
-        Supplier<ReusedKeys> keys = () -> ReusedKeys.of(
-                UndoneMigration.find(engine.database(), migrationId), table, user, context.cancellation());
         try (Pin pin = engine.database().stores().pin()) {
-            // Finding a history can read whole tables, which the last round must not do.
-            return (migration == null
-                            ? keys.get()
-                            : migration.keep(List.of(migrationId, table, user.userId()), ReusedKeys.class, keys))
-                    .at(
+            UndoneMigration undone = UndoneMigration.find(engine.database(), migrationId);
+            TableDef leaf = undone.readableLeaf(table, user(context));
+            return keyHistory(undone, leaf, context)
+                    .reusedKeys(
                             writing == null
                                     ? engine.database().confirmedVersion()
-                                    : writing.migrations().migration().inputVersion());
+                                    : writing.migrations().migration().inputVersion(),
+                            leaf);
         }
+    }
+
+    /** Creating a history can read whole tables. An undo's first check of a table does so, and not its last round. */
+    private KeyHistory keyHistory(UndoneMigration undone, TableDef table, EvaluationContext context) {
+        List<TableDef> levels = undone.point().after().withAncestors(table);
+        TableDef root = levels.get(levels.size() - 1);
+        Supplier<KeyHistory> history = () -> new KeyHistory(undone, root, context.cancellation());
+        SessionMigration migration = transaction.migration();
+        return migration == null
+                ? history.get()
+                : migration.keep(List.of(undone.entry().id(), root.id()), KeyHistory.class, history);
     }
 
     private void checkUntilCommit(

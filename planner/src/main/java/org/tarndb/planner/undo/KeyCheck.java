@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.Authorizer;
@@ -76,9 +77,10 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
      *
      * @param name the qualified name after the migration, or before it for {@link Scope#PARENTS}
      * @param selection the name of a {@link Scope}
+     * @param histories returns the history of a table after the migration
      */
     public static BiConsumer<DatabaseVersion, Cancellation> of(
-            UndoneMigration migration, String name, String selection, Authorizer user, Cancellation cancellation) {
+            UndoneMigration migration, String name, String selection, Authorizer user, Function<TableDef, KeyHistory> histories, Cancellation cancellation) {
         Scope scope = Arrays.stream(Scope.values())
                 .filter(value -> value.name().equalsIgnoreCase(selection))
                 .findFirst()
@@ -88,15 +90,15 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         TableDef root = UndoneMigration.table(catalog, name);
         catalog.withPartitions(root).forEach(table -> migration.requireReader(table.id(), user));
         return scope == Scope.PARENTS
-                ? new ParentCheck(migration, root, cancellation)
-                : new KeyCheck(migration, root, scope, cancellation);
+                ? new ParentCheck(migration, root, histories, cancellation)
+                : new KeyCheck(migration, root, scope, histories.apply(root));
     }
 
-    private KeyCheck(UndoneMigration migration, TableDef root, Scope scope, Cancellation cancellation) {
+    private KeyCheck(UndoneMigration migration, TableDef root, Scope scope, KeyHistory history) {
         this.migration = migration;
         this.root = root;
         this.scope = scope;
-        this.history = new KeyHistory(migration, root, cancellation);
+        this.history = history;
         for (TableDef table : migration.after().withPartitions(root)) {
             StoredRows migrated = migration.rows(table.id(), true);
             if (migrated != null && !table.isPartitioned()) {
@@ -157,7 +159,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         String check = "the script's check that names '" + scope.name().toLowerCase(Locale.ROOT) + "'";
         return switch (scope) {
             case DAMAGED ->
-                "Give the rows their earlier keys, and generate the script again. To leave them as they are, delete "
+                "Give the rows their earlier keys, and run the script again. To leave them as they are, delete "
                         + check + ".";
             case REUSED -> "To treat them as the earlier rows, delete " + check + ".";
             case PARENTS ->

@@ -27,7 +27,7 @@ import org.tarndb.txn.statement.ChangedKeys;
  * The reader of a table's {@link KeyLog}. It decides which keys of a migration's result still denote the same rows.
  * The caller must hold a pin.
  */
-final class KeyHistory {
+public final class KeyHistory {
     /** Stands for a row that the migration's result lacks, and for an unknown key. */
     private static final String NONE = "";
 
@@ -59,7 +59,7 @@ final class KeyHistory {
     private final Set<String> survivors = new HashSet<>();
 
     /** @param root a table after the migration that is not a partition */
-    KeyHistory(UndoneMigration migration, TableDef root, Cancellation cancellation) {
+    public KeyHistory(UndoneMigration migration, TableDef root, Cancellation cancellation) {
         this.migration = migration;
         this.root = root;
         for (TableDef table : migration.after().withPartitions(root)) {
@@ -167,6 +167,14 @@ final class KeyHistory {
             });
         }
         return state;
+    }
+
+    /** Returns the stored keys that newer rows have in a version of the table or a partition, in ascending order. */
+    public List<byte[]> reusedKeys(DatabaseVersion version, TableDef leaf) {
+        return at(version).reused.stream()
+                .filter(key -> tableId(key) == leaf.id())
+                .map(KeyHistory::rowKey)
+                .toList();
     }
 
     private boolean existedBefore(String key) {

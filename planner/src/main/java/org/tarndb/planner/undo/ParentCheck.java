@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
@@ -37,6 +38,7 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     private final UndoneMigration migration;
     private final Catalog before;
     private final TableDef root;
+    private final Function<TableDef, KeyHistory> histories;
 
     /** The migrations whose undos have returned all values of a key to their rows. */
     private final Map<ReferencedColumns, Set<Long>> cancelled = new HashMap<>();
@@ -47,16 +49,15 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     /** The rows of each referenced table that the previous call has seen. */
     private final Map<ReferencedColumns, Map<Long, StoredRows>> checked = new HashMap<>();
 
-    private final Map<Long, ReusedKeys> reused = new HashMap<>();
-
     /** The results of {@link #findUnreturnedKeys}. */
     private final Map<ReferencedColumns, Set<String>> unreturned = new HashMap<>();
 
     /** @param root a table before the migration */
-    ParentCheck(UndoneMigration migration, TableDef root, Cancellation cancellation) {
+    ParentCheck(UndoneMigration migration, TableDef root, Function<TableDef, KeyHistory> histories, Cancellation cancellation) {
         this.migration = migration;
         this.before = migration.before();
         this.root = root;
+        this.histories = histories;
         for (ReferencedColumns parent : migration.point().parents()) {
             Set<Long> ids = new HashSet<>(Set.of(migration.entry().id()));
             List<KeyLog.Change> changes =
@@ -204,8 +205,7 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             while (change.next()) {
                 onWritten.accept(change.key(), change.after());
             }
-            reused.computeIfAbsent(leaf.id(), id -> new ReusedKeys(migration, migrated.table(), cancellation))
-                    .at(version)
+            histories.apply(migrated.table()).reusedKeys(version, leaf)
                     .forEach(key -> onWritten.accept(key, null));
             seen.put(leaf.id(), now);
         }

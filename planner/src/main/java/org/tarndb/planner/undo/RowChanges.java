@@ -29,7 +29,7 @@ final class RowChanges {
     /** The number of rows that must differ in some columns for these to count as identifying a row. */
     private static final int SAMPLE_ROWS = 10_000;
 
-    /** A column that both versions have, and that was not generated before the migration. */
+    /** A column that both versions have. */
     record Pair(int beforeOrdinal, ColumnDef before, int afterOrdinal, ColumnDef after) {
         boolean isRetyped() {
             return !before.type().equals(after.type());
@@ -39,6 +39,7 @@ final class RowChanges {
     private final UndoneMigration migration;
     final TableDef before;
     final TableDef after;
+    /** The common columns that were not generated before the migration. */
     final List<Pair> pairs = new ArrayList<>();
     /** The columns with values that the migration has dropped. */
     final List<ColumnDef> dropped = new ArrayList<>();
@@ -60,11 +61,11 @@ final class RowChanges {
         this.after = after;
         for (int i = 0; i < before.columns().size(); i++) {
             ColumnDef column = before.columns().get(i);
-            int ordinal = after.ordinalOfNumber(before.columnNumber(i));
-            if (!column.isGenerated() && ordinal < 0) {
+            Pair pair = pair(i);
+            if (!column.isGenerated() && pair == null) {
                 dropped.add(column);
-            } else if (!column.isGenerated()) {
-                pairs.add(new Pair(i, column, ordinal, after.columns().get(ordinal)));
+            } else if (!column.isGenerated() && pair != null) {
+                pairs.add(pair);
             }
         }
         StoredRows old = migration.rows(before.id(), false);

@@ -157,6 +157,17 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return "cannot undo migration " + entry.id() + ": " + problem;
     }
 
+    /** Returns a table or a partition by its qualified name after the migration, if a user may read all its rows. */
+    public TableDef readableLeaf(String name, Authorizer user) {
+        TableDef table = table(after(), name);
+        requireReader(table.id(), user);
+        if (table.isPartitioned()) {
+            throw new TarnException(ErrorCode.WRONG_OBJECT_TYPE, table.describe() + " is partitioned")
+                    .withHint("Name one of its partitions.");
+        }
+        return table;
+    }
+
     /** Throws INSUFFICIENT_PRIVILEGE unless a user may read all rows of a table. */
     void requireReader(long tableId, Authorizer user) {
         Catalog catalog = newestWith(tableId, user);

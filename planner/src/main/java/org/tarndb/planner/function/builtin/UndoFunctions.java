@@ -50,12 +50,12 @@ final class UndoFunctions implements FunctionLibrary {
                 .volatileResult();
         d.scalar(
                         "tarn_undo_reused_keys(id bigint, name text) -> bytea[]",
-                        "The primary keys that newer rows have [taken](undo.md#reused-keys) since a migration.",
+                        "The primary keys that newer rows of a table or partition have [taken](undo.md#reused-keys) since.",
                         a -> services(a).catalog().reusedKeys(a.integer(0), a.text(1), a.context()))
                 .stable();
         d.scalar(
                 "tarn_has_key(keys bytea[], any...) -> boolean",
-                "Whether a result of `tarn_undo_reused_keys` has the key with these values.",
+                "Whether a result of `tarn_undo_reused_keys` has the key with these columns, in order and without casts.",
                 UndoFunctions::hasKey);
         d.scalar(
                         "tarn_undo_verify(id bigint) -> boolean",
