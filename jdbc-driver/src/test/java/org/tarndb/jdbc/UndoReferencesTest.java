@@ -9,11 +9,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -105,13 +105,9 @@ class UndoReferencesTest {
         return isUndone;
     }
 
-    /** Uses no change twice. Moving both keys of the parents alike has the same result as updating their names. */
     private String migration() {
-        List<String> changes = new ArrayList<>(CHANGES);
-        Collections.shuffle(changes, random);
-        return changes.stream()
-                .limit(1 + random.nextInt(2))
-                .map(this::fill)
+        return Stream.generate(() -> pick(CHANGES))
+                .limit(1 + random.nextInt(4))
                 .collect(Collectors.joining(
                         "; ",
                         "BEGIN; SET LOCAL online_ddl = prefer; SET LOCAL online_dml = on; COMMENT ON TABLE p IS 'new'; ",

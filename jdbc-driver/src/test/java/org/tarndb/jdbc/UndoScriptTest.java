@@ -314,7 +314,10 @@ class UndoScriptTest {
         assertEquals(
                 List.of("1"),
                 query("SELECT count(*) FROM u WHERE tarn_has_key(tarn_undo_reused_keys(1, 'public.u1'), id)"));
-        assertEquals("42809", assertThrows(SQLException.class, () -> query("SELECT tarn_undo_reused_keys(1, 'public.u')")).getSQLState());
+        assertEquals(
+                "42809",
+                assertThrows(SQLException.class, () -> query("SELECT tarn_undo_reused_keys(1, 'public.u')"))
+                        .getSQLState());
     }
 
     @ParameterizedTest
@@ -437,7 +440,7 @@ class UndoScriptTest {
             false | M UPDATE u SET price = 0 / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'n', 0) \
                 / M UPDATE u SET id = id + 100 / UNDO 2 | (1,a,10.49) (2,n,0.00) (3,c,30.00)
             false | M UPDATE u SET price = 0 / M UPDATE u SET id = id + 100 / UNDO 2 / UNDO 3 | !later migration
-            false | M UPDATE u SET price = 0 / M DROP TABLE u / UNDO 2 | !has dropped one of its tables
+            false | M UPDATE u SET price = 0 / M DROP TABLE u / UNDO 2 | !has dropped one of the tables
             false | M UPDATE u SET price = 0 / DELETE FROM u WHERE id = 2; INSERT INTO u VALUES (2, 'n', 0) \
                 / M UPDATE u SET id = 20 WHERE id = 2 / UNDO 2 / SELECT tarn_purge_restore_points(2), tarn_purge_restore_points(3) \
                 | (1,a,10.49) (2,n,0.00) (3,c,30.00)
@@ -490,6 +493,71 @@ class UndoScriptTest {
                     c int REFERENCES t (c) ON UPDATE CASCADE);
                 INSERT INTO u VALUES (1, 1, 3), (2, 2, 4)""");
         assertUndo(history, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            M UPDATE u SET id = 21 WHERE id = 11; UPDATE u SET id = 11 WHERE id = 1 / UPDATE u SET v = 9 WHERE n = 'ann' | !(11)
+            M UPDATE u SET id = 5 WHERE id = 1; UPDATE u SET id = 1 WHERE id = 11; UPDATE u SET id = 11 WHERE id = 5 \
+                / DELETE FROM u WHERE n = 'bob' | !(1)
+            M UPDATE u SET id = 5 WHERE id = 1; UPDATE u SET id = 1 WHERE id = 11; UPDATE u SET id = 11 WHERE id = 5 \
+                / INSERT INTO c VALUES (2, 11) | !newer references
+            M UPDATE u SET id = 5 WHERE id = 1; UPDATE u SET id = 1 WHERE id = 11; ALTER TABLE u DROP n \
+                / UPDATE u SET v = 9 WHERE id = 1 | !(1)
+            M DELETE FROM u WHERE id = 11; INSERT INTO u VALUES (11, 'cy', 0) / UPDATE u SET v = 9 | !(11)
+            M TRUNCATE u, c; INSERT INTO u VALUES (11, 'ann', 0) / RESTART / UPDATE u SET v = 9 | !(11)
+            M DELETE FROM u WHERE id = 11; INSERT INTO u VALUES (11, 'cy', 0) / UNDO 1 / UPDATE u SET v = 9 / UNDO 2 | !(11)
+            M SET CONSTRAINTS ALL DEFERRED; DELETE FROM u; INSERT INTO u VALUES (1, 'Ann', 0), (11, 'bob', 0), (2, 'cy', 0) \
+                | (1,ann,0) (11,bob,0)
+            M UPDATE u SET n = 'A' WHERE id = 1; DELETE FROM u WHERE id = 11 / UPDATE u SET v = 9 / INSERT INTO c VALUES (2, 1) \
+                | (1,ann,9) (11,bob,0)
+            M UPDATE u SET n = CASE id WHEN 1 THEN 'bob' ELSE 'ann' END / UPDATE u SET v = id | (1,ann,1) (11,bob,11)
+            M UPDATE u SET n = 'x' / M UPDATE u SET v = 8 WHERE id = 1 / UPDATE u SET v = 9 WHERE id = 1 / UNDO 2 \
+                | (1,ann,9) (11,bob,0)
+            M UPDATE u SET v = 1 / DELETE FROM u WHERE id = 11 / M COMMENT ON TABLE t IS ''; INSERT INTO u VALUES (11, 'cy', 1) \
+                / UPDATE u SET n = 'di' WHERE id = 11 / UNDO 2 | !(11)
+            """)
+    void knowsWhetherMigrationHasReassignedKeys(String history, String expected) throws SQLException {
+        run(writer, """
+                CREATE TABLE u (id int PRIMARY KEY, n text, v int) PARTITION BY RANGE (id);
+                CREATE TABLE u1 PARTITION OF u FOR VALUES FROM (0) TO (10);
+                CREATE TABLE u2 PARTITION OF u DEFAULT;
+                CREATE TABLE c (id int PRIMARY KEY, u int REFERENCES u ON UPDATE CASCADE DEFERRABLE);
+                INSERT INTO u VALUES (1, 'ann', 0), (11, 'bob', 0);
+                INSERT INTO c VALUES (1, 1)""");
+        if (history.endsWith("UNDO 2") && expected.startsWith("!")) {
+            assertFails("55000", expected.substring(1), () -> assertUndo(history, ""));
+        } else {
+            assertUndo(history, expected);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE t ALTER id TYPE int USING 1201 - id",
+                "ALTER TABLE t ALTER id TYPE int USING 1201 - id ONLINE"
+            })
+    void treatsConvertedKeysAsReassigned(String sql) throws SQLException {
+        run(session, "SET online_ddl = prefer");
+        run(session, sql);
+        run(writer, "UPDATE t SET c = 0 WHERE id = 1");
+        assertFails("55000", "(1)", () -> undo("SELECT"));
+    }
+
+    @Test
+    void acceptsScriptThatMovesNewerReference() throws SQLException {
+        run(writer, "CREATE TABLE u (id int PRIMARY KEY, p int REFERENCES t ON UPDATE CASCADE)");
+        migrate("UPDATE t SET id = id + 2000");
+        run(writer, "INSERT INTO u VALUES (1, 2002)");
+        assertFails("23503", "(2002)", () -> run(session, script()));
+        run(session, "ROLLBACK");
+        run(
+                session,
+                script().replace(
+                                "ALTER TABLE public.u ADD",
+                                "UPDATE u SET p = 2 WHERE p = 2002; ALTER TABLE public.u ADD"));
+        assertEquals(List.of("a2"), query("SELECT a FROM t JOIN u ON t.id = p"));
     }
 
     @Test

@@ -226,7 +226,9 @@ final class Committer {
     /** Adds the outcome and the restore point of a migration. */
     private Changes withOutcome(Changes changes) {
         RunningMigration migration = transaction.recorded;
-        return migration == null ? changes : migration.complete(changes, state.owner());
+        return migration == null
+                ? changes
+                : migration.complete(changes, state.changedKeys().reassignedTables(), state.owner());
     }
 
     /** Throws the error of a preparation unless a registration since a catalog may have caused it. */

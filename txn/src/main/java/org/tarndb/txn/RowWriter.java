@@ -166,7 +166,7 @@ public final class RowWriter {
         }
         insert(into, newRow);
         // The insertion has reported a new row.
-        reportTaken(into, Objects.requireNonNull(insertedKey), table, key);
+        statement.reportTaken(into, Objects.requireNonNull(insertedKey), table, key, transaction.isInSandbox(), false);
     }
 
     /** Returns the key of the last {@link #insert}, or null. */
@@ -364,15 +364,7 @@ public final class RowWriter {
         } else if (own != WriteSet.DELETED) {
             throw DuplicateKeys.primaryKeyViolation(table, key);
         }
-        reportTaken(table, key, table, from);
-    }
-
-    private void reportTaken(TableDef table, byte[] key, TableDef source, byte @Nullable [] from) {
-        DatabaseVersion tip = statement.tip();
-        if (tip.catalog().hasRestorePoint(table.id())) {
-            String origin = from == null ? "" : ChangedKeys.keyOf(source, from);
-            transaction.changedKeys().onTaken(tip, table, key, origin, transaction.isInSandbox());
-        }
+        statement.reportTaken(table, key, table, from, transaction.isInSandbox(), own != null);
     }
 
     /** Reports an update, or the removal of a row if {@code newRow} is null, to {@link ChangedKeys}. */

@@ -110,7 +110,13 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
             UndoneMigration undone = UndoneMigration.find(engine.database(), migrationId);
             checkUntilCommit(
                     List.of(migrationId, table, rows),
-                    KeyCheck.of(undone, table, rows, user(context), kept -> keyHistory(undone, kept, context), context.cancellation()),
+                    KeyCheck.of(
+                            undone,
+                            table,
+                            rows,
+                            user(context),
+                            kept -> keyHistory(undone, kept, context),
+                            context.cancellation()),
                     context);
         }
     }

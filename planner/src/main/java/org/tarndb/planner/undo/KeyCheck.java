@@ -80,7 +80,12 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
      * @param histories returns the history of a table after the migration
      */
     public static BiConsumer<DatabaseVersion, Cancellation> of(
-            UndoneMigration migration, String name, String selection, Authorizer user, Function<TableDef, KeyHistory> histories, Cancellation cancellation) {
+            UndoneMigration migration,
+            String name,
+            String selection,
+            Authorizer user,
+            Function<TableDef, KeyHistory> histories,
+            Cancellation cancellation) {
         Scope scope = Arrays.stream(Scope.values())
                 .filter(value -> value.name().equalsIgnoreCase(selection))
                 .findFirst()
@@ -159,8 +164,8 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         String check = "the script's check that names '" + scope.name().toLowerCase(Locale.ROOT) + "'";
         return switch (scope) {
             case DAMAGED ->
-                "Give the rows their earlier keys, and run the script again. To leave them as they are, delete "
-                        + check + ".";
+                "Give the rows their earlier keys, and run the script again. To leave them as they are, delete " + check
+                        + ".";
             case REUSED -> "To treat them as the earlier rows, delete " + check + ".";
             case PARENTS ->
                 "To accept the rows that now have these keys, delete " + check

@@ -73,6 +73,9 @@ public final class KeyHistory {
     }
 
     private void cancel(UndoneMigration later, UndoneMigration undo, Cancellation cancellation) {
+        if (!undo.point().tableIds().contains(root.id())) {
+            return; // The rows that the later migration has inserted may remain.
+        }
         long id = later.entry().id();
         cancelled.add(id);
         // No log shows what has happened to a key while the table had another.

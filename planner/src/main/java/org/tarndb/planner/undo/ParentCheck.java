@@ -53,7 +53,11 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     private final Map<ReferencedColumns, Set<String>> unreturned = new HashMap<>();
 
     /** @param root a table before the migration */
-    ParentCheck(UndoneMigration migration, TableDef root, Function<TableDef, KeyHistory> histories, Cancellation cancellation) {
+    ParentCheck(
+            UndoneMigration migration,
+            TableDef root,
+            Function<TableDef, KeyHistory> histories,
+            Cancellation cancellation) {
         this.migration = migration;
         this.before = migration.before();
         this.root = root;
@@ -205,8 +209,7 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             while (change.next()) {
                 onWritten.accept(change.key(), change.after());
             }
-            histories.apply(migrated.table()).reusedKeys(version, leaf)
-                    .forEach(key -> onWritten.accept(key, null));
+            histories.apply(migrated.table()).reusedKeys(version, leaf).forEach(key -> onWritten.accept(key, null));
             seen.put(leaf.id(), now);
         }
         return keys;

@@ -88,8 +88,9 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
         List<Pair> changed = Lists.filter(columns, leaf.changed::contains);
         List<Pair> values =
                 Lists.filter(leaf.pairs, pair -> !leaf.before.primaryKey().contains(pair.beforeOrdinal()));
-        String isSameRow = all(values, pair -> "NOT " + isChanged(pair))
-                + (mayHaveMoved ? "" : "\n        OR " + sameKey("a", leaf.after, "b", leaf.before));
+        String isSameRow =
+                (mayHaveMoved && !leaf.dropped.isEmpty() ? "false" : all(values, pair -> "NOT " + isChanged(pair)))
+                        + (mayHaveMoved ? "" : "\n        OR " + sameKey("a", leaf.after, "b", leaf.before));
         return any(changed.isEmpty() ? columns : changed, pair -> isUnwritten("p", pair)) + "\n    AND "
                 + notExists(
                         migration().beforeItem(leaf.before.id()),

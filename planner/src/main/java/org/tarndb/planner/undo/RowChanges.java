@@ -26,9 +26,6 @@ import org.tarndb.storage.type.SqlType;
  * Values of different types are equal if their text is.
  */
 final class RowChanges {
-    /** The number of rows that must differ in some columns for these to count as identifying a row. */
-    private static final int SAMPLE_ROWS = 10_000;
-
     /** A column that both versions have. */
     record Pair(int beforeOrdinal, ColumnDef before, int afterOrdinal, ColumnDef after) {
         boolean isRetyped() {
@@ -48,10 +45,6 @@ final class RowChanges {
 
     boolean hasDeleted;
     boolean hasInserted;
-    /** Whether the unchanged columns tell the removed and changed rows apart, so that none can have taken another's key. */
-    private boolean areIdentified;
-    /** Whether the changed rows may have exchanged the values of a column. */
-    private boolean arePermuted;
     /** Whether the rows differ and have no common key. All of them then count as deleted and inserted. */
     boolean isReplaced;
 
@@ -98,9 +91,7 @@ final class RowChanges {
         List<Pair> values = Lists.filter(
                 pairs, pair -> !before.primaryKey().contains(pair.beforeOrdinal) || !Values.isExact(pair.after.type()));
         boolean hasSameLayout = before.layout().schemaId() == after.layout().schemaId();
-        boolean[] differs = new boolean[values.size()];
-        long[] balances = new long[values.size()];
-        List<byte[]> sample = new ArrayList<>();
+        List<Pair> unchanged = new ArrayList<>(values);
         DiffCursor<byte[]> change = migrated.changesSince(old, cancellation);
         while (change.next()) {
             cancellation.throwIfCancelled();
@@ -108,37 +99,14 @@ final class RowChanges {
             byte[] to = change.after();
             hasDeleted |= to == null;
             hasInserted |= from == null;
-            if (from != null && sample.size() < SAMPLE_ROWS) {
-                sample.add(change.key());
-            }
-            for (int i = 0; from != null && to != null && i < differs.length; i++) {
-                Pair pair = values.get(i);
-                if (!(hasSameLayout && before.layout().sameValue(from, to, pair.beforeOrdinal))) {
-                    Object first = old.value(from, pair.beforeOrdinal);
-                    Object second = migrated.value(to, pair.afterOrdinal);
-                    differs[i] = differs[i] || !isSame(pair, first, second);
-                    balances[i] += differs[i] ? hash(pair.before, first) - hash(pair.after, second) : 0;
+            for (int i = unchanged.size() - 1; from != null && to != null && i >= 0; i--) {
+                Pair pair = unchanged.get(i);
+                if (!(hasSameLayout && before.layout().sameValue(from, to, pair.beforeOrdinal))
+                        && !isSame(pair, old.value(from, pair.beforeOrdinal), migrated.value(to, pair.afterOrdinal))) {
+                    changed.add(unchanged.remove(i));
                 }
             }
         }
-        List<Integer> unchanged = new ArrayList<>();
-        for (int i = 0; i < differs.length; i++) {
-            if (differs[i]) {
-                changed.add(values.get(i));
-            } else if (!before.primaryKey().contains(values.get(i).beforeOrdinal)) {
-                unchanged.add(values.get(i).beforeOrdinal);
-            }
-        }
-        arePermuted = Lists.anyMatch(Lists.range(differs.length), i -> differs[i] && balances[i] == 0);
-        Set<Long> seen = new HashSet<>();
-        areIdentified = Lists.allMatch(
-                sample, key -> seen.add(old.hash(Objects.requireNonNull(old.get(key)), before, unchanged)));
-    }
-
-    private static long hash(ColumnDef column, @Nullable Object value) {
-        return value == null
-                ? 1
-                : StoredRows.mix(column.type().format(value, ZoneOffset.UTC).hashCode());
     }
 
     private static boolean isSame(Pair pair, @Nullable Object old, @Nullable Object migrated) {
@@ -168,6 +136,11 @@ final class RowChanges {
         return sum;
     }
 
+    /** Returns whether a key that both versions have may denote different rows. */
+    private boolean isReassigned() {
+        return before.hasPrimaryKey() && migration.point().reassignedTableIds().contains(before.id());
+    }
+
     /** Returns the checks for the rows of a table, or for those of all partitions, between which a row can move. */
     static List<Scope> keyChecks(List<RowChanges> leaves) {
         if (Lists.anyMatch(leaves, leaf -> leaf.isReplaced)) {
@@ -176,12 +149,9 @@ final class RowChanges {
         boolean hasDeleted = Lists.anyMatch(leaves, leaf -> leaf.hasDeleted);
         boolean hasInserted = Lists.anyMatch(leaves, leaf -> leaf.hasInserted);
         List<Scope> scopes = new ArrayList<>();
-        if (Lists.anyMatch(
-                leaves,
-                leaf -> leaf.before.hasPrimaryKey()
-                        && !leaf.changed.isEmpty()
-                        && !leaf.areIdentified
-                        && (hasDeleted || hasInserted || leaf.arePermuted))) {
+        if (Lists.anyMatch(leaves, leaf -> leaf.isReassigned() && !leaf.dropped.isEmpty())) {
+            scopes.add(Scope.ALL); // Rows that look unchanged may have differed in a dropped column.
+        } else if (Lists.anyMatch(leaves, leaf -> leaf.isReassigned() && !leaf.changed.isEmpty())) {
             scopes.add(Scope.WRITTEN);
         } else if (hasDeleted && hasInserted) {
             scopes.add(Scope.INSERTED);

@@ -70,7 +70,7 @@ record StoredRows(TableDef table, TableVersion data) {
     }
 
     /** Scrambles the bits of a number, as SplitMix64 does. */
-    static long mix(long value) {
+    private static long mix(long value) {
         long bits = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
         bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;
         return bits ^ (bits >>> 31);

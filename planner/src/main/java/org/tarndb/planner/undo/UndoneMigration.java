@@ -327,17 +327,24 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         Deque<RestorePoint> inEffect = new ArrayDeque<>();
         for (RestorePoint other : current.restorePoints()) {
             List<Long> shared = Lists.filter(other.tableIds(), this::affects);
-            if (other.csn() <= point.csn() || shared.isEmpty()) {
+            if (other.csn() <= point.csn()) {
                 continue;
             }
             long undoneId = undoneBy(entries, other.migrationId());
-            // A row that an undo has inserted again has another hidden ID.
-            boolean keepsKeys = Lists.allMatch(
-                    shared,
-                    id -> current.table(id) == null || current.requireTable(id).hasPrimaryKey());
-            if (!inEffect.isEmpty() && inEffect.peek().migrationId() == undoneId && keepsKeys) {
+            RestorePoint last = inEffect.peek();
+            // An undo gives another hidden ID to a row that it inserts again, and another ID to a table that it
+            // creates.
+            if (last != null
+                    && last.migrationId() == undoneId
+                    && Lists.allMatch(
+                            shared,
+                            id -> current.table(id) == null
+                                    || current.requireTable(id).hasPrimaryKey())
+                    && (!shared.isEmpty()
+                            || Lists.allMatch(
+                                    Lists.filter(last.tableIds(), this::affects), id -> current.table(id) != null))) {
                 inEffect.pop();
-            } else if (!isWithoutRows(current, undoneId)) {
+            } else if (!shared.isEmpty() && !isWithoutRows(current, undoneId)) {
                 inEffect.push(other);
             }
         }
@@ -352,8 +359,9 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                     ? new TarnException(
                                     ErrorCode.OBJECT_NOT_IN_STATE,
                                     refusal(
-                                            "a later migration has dropped one of its tables, or written one without a primary key"))
-                            .withDetail("The undo of that migration has not restored the identity of the rows.")
+                                            "the undo of a later migration may not have restored the identity of the rows"))
+                            .withDetail(
+                                    "That migration has dropped one of the tables or written one without a primary key, or its undo has lost its restore point.")
                             .withHint("Repair the rows with AS OF CSN " + (point.csn() - 1) + ".")
                     : new TarnException(
                                     ErrorCode.OBJECT_NOT_IN_STATE,

@@ -49,12 +49,14 @@ public record RestorePoint(
      * version without rows has no shadow table.
      *
      * @param changedKeys descriptions of rows that have got another key, which earlier versions stored instead of a log
+     * @param keepsKeys whether the migration is known to have given no row a primary key that a row had before it
      */
     public record Table(
             @Stored(1) long id,
             @Stored(2) long beforeId,
             @Stored(3) long afterId,
-            @Stored(4) List<String> changedKeys) {}
+            @Stored(4) List<String> changedKeys,
+            @Stored(value = 5, optional = true) boolean keepsKeys) {}
 
     /** The form in a stored catalog. Each catalog is described by its difference from the next newer one. */
     record StoredPoint(
@@ -109,6 +111,14 @@ public record RestorePoint(
     /** Returns the IDs of the tables whose rows are kept. */
     public List<Long> tableIds() {
         return tables.stream().map(Table::id).toList();
+    }
+
+    /** Returns the IDs of the tables in which a key may denote different rows before and after the migration. */
+    public List<Long> reassignedTableIds() {
+        return tables.stream()
+                .filter(table -> !table.keepsKeys && table.beforeId != table.afterId)
+                .map(Table::id)
+                .toList();
     }
 
     /** Returns the keys to which the undo may restore references, and whose tables it does not create. */
@@ -204,7 +214,8 @@ public record RestorePoint(
                         table.beforeId,
                         table.afterId,
                         Stream.concat(table.changedKeys.stream(), Stream.of(row))
-                                .toList())
+                                .toList(),
+                        table.keepsKeys)
                 : table);
         return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, changed, parents, keyLogs);
     }

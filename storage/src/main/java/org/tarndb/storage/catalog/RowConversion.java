@@ -68,6 +68,11 @@ public final class RowConversion {
             return ordinal == NO_COLUMN || after.primaryKey().contains(ordinal);
         }
 
+        /** Returns whether a key can denote another row after the step. */
+        public boolean mayReassignKeys() {
+            return changesRowKey() && (ordinal == NO_COLUMN || !preservesValues());
+        }
+
         /** Returns whether the step rewrites the column with a {@linkplain TableDef#columnNumber number}. */
         public boolean rewrites(int columnNumber) {
             return ordinal != NO_COLUMN && after.columnNumber(ordinal) == columnNumber;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.RowConversion.Step;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Waits;
@@ -102,10 +103,14 @@ final class CutOver extends LockOwner implements AutoCloseable {
         if (current == null || current.jobs().find(job.id()) == null) {
             return new StepOutcome.Dropped();
         }
+        boolean reassigns = job.conversion().steps().stream().anyMatch(Step::mayReassignKeys);
         List<CatalogChange> changes = migration == null
                 ? own
                 : migration
-                        .complete(new Changes(own, WriteSet.EMPTY, Map.of()), this)
+                        .complete(
+                                new Changes(own, WriteSet.EMPTY, Map.of()),
+                                reassigns ? Set.of(tableId) : Set.of(),
+                                this)
                         .catalogChanges();
         StepOutcome outcome = CatalogCommit.prepareIf(context.pipeline, tip -> {
             TableDef table = tip.catalog().table(tableId);

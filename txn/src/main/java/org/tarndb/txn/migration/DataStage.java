@@ -162,9 +162,7 @@ final class DataStage extends Stage {
         sources.forEach(source -> current.computeIfAbsent(source.table().id(), id -> inputs.read(round, id)));
         // The plan may ask a key log about a new row that has the same bytes as its predecessor, or the same values.
         List<RestorePoint> points = round.version().catalog().restorePoints();
-        List<byte[]> taken = result == null
-                ? List.of()
-                : RestorePoint.keysTaken(lastPoints, points);
+        List<byte[]> taken = result == null ? List.of() : RestorePoint.keysTaken(lastPoints, points);
         boolean changed = result == null
                 || taken.stream().anyMatch(key -> current.containsKey(Partitions.partitionId(key)))
                 || sources.stream()

@@ -129,6 +129,9 @@ final class PartitionStage extends Stage {
                 byte[] key = round.newKey(table, row);
                 rows.requireFree(table, old, key);
                 KeyLengths.checkRow(table, row);
+                if (table.hasPrimaryKey()) {
+                    round.statement().reportTaken(table, key, table, null, true, false);
+                }
                 byte[] stamped = round.statement().transaction().stamp(table, row);
                 rows.put(key, round.statement().values().toStored(table, row, table, key, stamped));
                 newKeys.put(change.key(), key);

@@ -279,7 +279,7 @@ final class TableEditor {
         if (step.changesRowKey()) {
             schema.forgetKeys(table);
             statement.writes().record(table, Operations.Fact.MIXED_KEYS);
-            if (changed == null || !step.preservesValues()) {
+            if (step.mayReassignKeys()) {
                 transaction.changedKeys().onRekeyed(statement.tip(), table);
             }
         }

@@ -87,12 +87,15 @@ public final class RestorePoints {
 
     /**
      * Selects the tables that a commit creates, drops or writes, or in which it drops a column or changes a type,
-     * together with the other partitions of their root.
+     * together with the other partitions of their root. If it reassigns keys, it also selects the referencing tables, so
+     * that an undo can tell the newer references.
      *
      * @param after the catalog after the commit
+     * @param reassigned the tables in which the commit may give the primary key of one row to another
      * @param ids the source of IDs for the shadow tables
      */
-    static List<RestorePoint.Table> tablesOf(Changes changes, Catalog before, Catalog after, LongSupplier ids) {
+    static List<RestorePoint.Table> tablesOf(
+            Changes changes, Catalog before, Catalog after, Set<Long> reassigned, LongSupplier ids) {
         Set<Long> written = new HashSet<>();
         for (int i = 0; i < changes.writeSet().tableCount(); i++) {
             written.add(changes.writeSet().tableId(i));
@@ -113,6 +116,12 @@ public final class RestorePoints {
                 affected.add(id);
             }
         }
+        for (long id : reassigned) {
+            if (written.contains(id) && before.object(id) instanceof TableDef table) {
+                before.referencesToRowsOf(table)
+                        .forEach(key -> affected.add(key.table().id()));
+            }
+        }
         Set<Long> kept = new TreeSet<>();
         for (Catalog catalog : List.of(before, after)) {
             Set<Long> roots = new HashSet<>();
@@ -130,8 +139,12 @@ public final class RestorePoints {
         List<RestorePoint.Table> tables = new ArrayList<>();
         for (long id : kept) {
             long beforeId = ids.getAsLong();
-            tables.add(
-                    new RestorePoint.Table(id, beforeId, written.contains(id) ? ids.getAsLong() : beforeId, List.of()));
+            tables.add(new RestorePoint.Table(
+                    id,
+                    beforeId,
+                    written.contains(id) ? ids.getAsLong() : beforeId,
+                    List.of(),
+                    !reassigned.contains(id)));
         }
         return tables;
     }

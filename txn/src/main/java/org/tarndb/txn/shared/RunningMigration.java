@@ -2,8 +2,10 @@ package org.tarndb.txn.shared;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -71,16 +73,22 @@ public final class RunningMigration {
      * Returns the changes of the migration's commit with its outcome and its restore point. May wait for object IDs.
      * The commit requires a pin.
      *
+     * @param reassigned the tables in which it may give the primary key of one row to another
      * @param holder the owner of the migration's locks, or null
      */
-    public Changes complete(Changes changes, @Nullable LockOwner holder) {
+    public Changes complete(Changes changes, Set<Long> reassigned, @Nullable LockOwner holder) {
         if (holder != null) {
             measureWaits(holder);
         }
         DatabaseVersion tip = context.pipeline.tip();
         Catalog before = tip.catalog();
         Catalog after = changes.applyTo(before);
-        List<RestorePoint.Table> tables = RestorePoints.tablesOf(changes, before, after, context::nextObjectId);
+        // An undo returns rows to their keys with updates of the other columns.
+        Set<Long> all = new HashSet<>(reassigned);
+        before.restorePoints().stream()
+                .filter(point -> point.migrationId() == entry.undoneId())
+                .forEach(point -> all.addAll(point.reassignedTableIds()));
+        List<RestorePoint.Table> tables = RestorePoints.tablesOf(changes, before, after, all, context::nextObjectId);
         // The refresh of a materialized view loses nothing that its query could not compute.
         boolean isEmpty = changes.catalogChanges().isEmpty()
                 && tables.stream()

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
@@ -100,6 +101,9 @@ public final class ChangedKeys {
     /** The rows by their positions. A stage outlasts the rollback of its sandbox, so its rows have negative ones. */
     private final TreeMap<Integer, Row> rows = new TreeMap<>();
 
+    /** The position of the first {@link #onReassigned} for each table ID. */
+    private final Map<Long, Integer> reassigned = new HashMap<>();
+
     /** Derived from the rows. */
     private final Map<LogId, Own> owned = new HashMap<>();
 
@@ -159,8 +163,23 @@ public final class ChangedKeys {
         return data == null ? null : data.rows().get(key);
     }
 
+    /** Reports that a row is taking the key of a committed row, which the transaction has removed. */
+    public void onReassigned(TableDef table, boolean isOfStage) {
+        if (isOfStage) {
+            reassigned.put(table.id(), -1);
+        } else if (!reassigned.containsKey(table.id())) {
+            reassigned.put(table.id(), positions.getAsInt());
+        }
+    }
+
+    /** Returns the IDs of those tables, for the transaction's own restore point. */
+    public Set<Long> reassignedTables() {
+        return reassigned.keySet();
+    }
+
     /** Reports that any row of a table may get another primary key. */
     public void onRekeyed(DatabaseVersion tip, TableDef table) {
+        onReassigned(table, false);
         for (Kept kept : tip.catalog().keyWatchers(table).kept()) {
             new Log(tip, kept.point(), kept.logId()).add(new Change(kept.logId(), Kind.REKEYED), false);
         }
@@ -248,6 +267,7 @@ public final class ChangedKeys {
 
     /** Rolls back the rows from a position on. */
     void truncate(int position) {
+        reassigned.values().removeIf(first -> first >= position);
         if (!rows.isEmpty() && rows.lastKey() >= position) {
             rows.tailMap(position).clear();
             owned.clear();

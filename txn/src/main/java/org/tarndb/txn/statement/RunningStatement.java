@@ -537,6 +537,28 @@ public final class RunningStatement {
         return searchedBound != null && Keys.compare(key, searchedBound) > 0 ? null : rows.get(key);
     }
 
+    /**
+     * Reports to {@link ChangedKeys} that a row takes an unused key, which all code that stores such a row must do.
+     *
+     * @param from the earlier key in {@code source} of a moved row
+     * @param isDeleted whether the write set has a deletion of the key
+     */
+    public void reportTaken(
+            TableDef table, byte[] key, TableDef source, byte @Nullable [] from, boolean isOfStage, boolean isDeleted) {
+        DatabaseVersion tip = tip();
+        if (tip.catalog().hasRestorePoint(table.id())) {
+            String origin = from == null ? "" : ChangedKeys.keyOf(source, from);
+            transaction.changedKeys().onTaken(tip, table, key, origin, isOfStage);
+        }
+        // Stages and truncations remove committed rows without a deletion in the write set.
+        TableVersion committed = tip.table(table.id());
+        if (committed != null
+                && (isDeleted || isOfStage || transaction.baseIn(tip, table.id()) != committed)
+                && committed.rows().get(key) != null) {
+            transaction.changedKeys().onReassigned(table, isOfStage);
+        }
+    }
+
     /** Returns a row like {@link #rowIn}, with the large values of its {@linkplain TableDef#isKeyColumn keys}. */
     public byte @Nullable [] keyedRowIn(DatabaseVersion version, TableDef table, byte[] key) {
         byte[] row = rowIn(version, table, key);

@@ -815,7 +815,8 @@ public final class TableLinks {
             if (expr instanceof Call call && !call.function().isRandom()) {
                 hasOrderDependentCall |= call.function().input() == Function.Input.LEADER;
                 // The round's version determines the reused keys, and a stage repairs the rows that get them.
-                callsChangingFunction |= !(call.function().isReproducible() || call.function().sqlName().equals("tarn_undo_reused_keys"))
+                callsChangingFunction |= !(call.function().isReproducible()
+                                || call.function().sqlName().equals("tarn_undo_reused_keys"))
                         || Exprs.isStoredCall(call)
                         || call.function().readsTime();
                 if (call.function().hasSideEffects() && !call.function().onlyDrawsValues()) {
