@@ -512,6 +512,14 @@ class UndoScriptTest {
             M UPDATE u SET n = 'A' WHERE id = 1; DELETE FROM u WHERE id = 11 / UPDATE u SET v = 9 / INSERT INTO c VALUES (2, 1) \
                 | (1,ann,9) (11,bob,0)
             M UPDATE u SET n = CASE id WHEN 1 THEN 'bob' ELSE 'ann' END / UPDATE u SET v = id | (1,ann,1) (11,bob,11)
+            M UPDATE u SET id = 12 WHERE id = 1; DROP TABLE c; DROP TABLE u1 \
+                / UPDATE u SET v = 9 WHERE id = 12 | !(12)
+            UPDATE u SET n = 'x' / M UPDATE u SET id = 12 WHERE id = 11; UPDATE u SET id = 11 WHERE id = 1 \
+                / UPDATE u SET v = 9 WHERE id = 11 | !(11)
+            UPDATE u SET n = 'x' / M UPDATE u SET id = 12 WHERE id = 11; UPDATE u SET id = 11 WHERE id = 1 \
+                / INSERT INTO c VALUES (2, 11) | !newer references
+            CREATE TABLE w (LIKE u INCLUDING ALL) / M INSERT INTO w TABLE u; DROP TABLE c, u; ALTER TABLE w RENAME TO u \
+                / DELETE FROM u WHERE id = 1 | !(1)
             M UPDATE u SET n = 'x' / M UPDATE u SET v = 8 WHERE id = 1 / UPDATE u SET v = 9 WHERE id = 1 / UNDO 2 \
                 | (1,ann,9) (11,bob,0)
             M UPDATE u SET v = 1 / DELETE FROM u WHERE id = 11 / M COMMENT ON TABLE t IS ''; INSERT INTO u VALUES (11, 'cy', 1) \
@@ -603,12 +611,12 @@ class UndoScriptTest {
             M UPDATE p SET id = id - 1; INSERT INTO u VALUES (9, 1) / UPDATE u SET v = 5 | !(9)
             M UPDATE p SET id = 7 - id WHERE id > 2 / INSERT INTO u VALUES (9, 3) | !(9)
             M UPDATE p SET id = 7 - id, code = -code WHERE id > 2 / INSERT INTO u VALUES (9, 3) | !(9)
-            M UPDATE p SET id = 7 - id WHERE id > 2 / INSERT INTO u VALUES (9, 1) | (1,1,,) (2,2,,) (9,1,,)
+            M UPDATE p SET id = 7 - id WHERE id > 2 / INSERT INTO u VALUES (9, 1) | !(9)
             M ALTER TABLE u DROP CONSTRAINT u_p_fkey; UPDATE p SET id = 7 - id WHERE id > 2 \
                 / INSERT INTO u VALUES (9, 3) | !(9)
             M ALTER TABLE u DROP CONSTRAINT u_p_fkey; ALTER TABLE p ALTER id TYPE text USING 5 - id; \
                 UPDATE u SET p = 5 - p / INSERT INTO u VALUES (9, 3) | !(9)
-            M UPDATE p SET id = id - 1 / INSERT INTO u VALUES (9, NULL, 20) | (1,1,,) (2,2,,) (9,,20,)
+            M UPDATE p SET id = id - 1 / INSERT INTO u VALUES (9, NULL, 20) | !(9)
             M UPDATE p SET code = code - 10 / INSERT INTO u VALUES (9, NULL, 10) | !(9)
             M UPDATE p SET code = code - 10 WHERE id < 3 / INSERT INTO u VALUES (9, 1, 30) | (1,1,,) (2,2,,) (9,1,30,)
             M UPDATE p SET code = code - 10 / UPDATE p SET code = 5 WHERE id = 2; INSERT INTO u VALUES (9, NULL, 5) \
@@ -635,7 +643,7 @@ class UndoScriptTest {
         migrate("UPDATE p SET id = 3 - id WHERE id < 3");
         assertFails("55000", "(7,2)", () -> undo("INSERT INTO u VALUES (7, 2)"));
         run(writer, "DELETE FROM u");
-        undo("INSERT INTO u VALUES (7, 3)");
+        undo("INSERT INTO u VALUES (7, NULL)");
     }
 
     @ParameterizedTest

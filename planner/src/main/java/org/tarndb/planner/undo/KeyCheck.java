@@ -37,8 +37,6 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         PARENTS,
         /** Rejects any later write to a row that the migration has inserted. */
         INSERTED,
-        /** Rejects any later write to a row that the migration has inserted or changed. */
-        WRITTEN,
         /** Rejects any later write to a row of the migration's result. */
         ALL,
         /** Rejects any later write to a table that the migration has created. */
@@ -46,22 +44,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
     }
 
     /** A table with rows. */
-    private record Leaf(@Nullable StoredRows before, StoredRows after) {
-        Change changeOf(byte[] key, byte[] migrated) {
-            byte[] old = before == null ? null : before.get(key);
-            if (before == null || old == null) {
-                return Change.INSERTED;
-            }
-            return before.differs(old, after, migrated) ? Change.CHANGED : Change.NONE;
-        }
-    }
-
-    /** What the migration has done to a row. */
-    private enum Change {
-        NONE,
-        INSERTED,
-        CHANGED
-    }
+    private record Leaf(@Nullable StoredRows before, StoredRows after) {}
 
     private final UndoneMigration migration;
     private final TableDef root;
@@ -188,7 +171,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             byte[] key = KeyHistory.rowKey(name);
             for (Leaf leaf : Lists.filter(leaves, leaf -> leaf.after.table().id() == KeyHistory.tableId(name))) {
                 byte[] migrated = Objects.requireNonNull(leaf.after.get(key));
-                if (isChecked(leaf.changeOf(key, migrated))) {
+                if (isChecked(leaf, key)) {
                     rows.add(leaf.after.describe(migrated));
                 }
             }
@@ -211,8 +194,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                     if (scope == Scope.NEW && row != null) {
                         rows.add(now.describe(row));
                     }
-                } else if ((row == null || leaf.after.differs(migrated, now, row))
-                        && isChecked(leaf.changeOf(change.key(), migrated))) {
+                } else if ((row == null || leaf.after.differs(migrated, now, row)) && isChecked(leaf, change.key())) {
                     rows.add(row == null ? leaf.after.describe(migrated) : now.describe(row));
                 }
             }
@@ -221,11 +203,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         return rows;
     }
 
-    private boolean isChecked(Change change) {
-        return switch (scope) {
-            case INSERTED -> change == Change.INSERTED;
-            case WRITTEN -> change != Change.NONE;
-            default -> true;
-        };
+    private boolean isChecked(Leaf leaf, byte[] key) {
+        return scope != Scope.INSERTED || leaf.before == null || leaf.before.get(key) == null;
     }
 }

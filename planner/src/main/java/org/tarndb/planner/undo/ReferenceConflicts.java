@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
-import org.tarndb.planner.undo.KeyCheck.Scope;
 import org.tarndb.planner.undo.RowChanges.Pair;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -56,8 +55,7 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
      */
     void ofReassignedKeys(List<RowChanges> leaves) {
         TableDef referenced = migration().before().requireTable(key.referencedTableId());
-        List<Scope> scopes = RowChanges.keyChecks(leaves);
-        boolean mayHaveMoved = scopes.contains(Scope.WRITTEN) || scopes.contains(Scope.ALL);
+        boolean mayHaveMoved = RowChanges.areUnpaired(leaves);
         List<Pair> from = pairs(child, key.columns());
         for (RowChanges leaf : leaves) {
             List<Integer> ordinals =
@@ -65,7 +63,7 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
             List<Pair> to = pairs(leaf, ordinals);
             boolean mayReassign = key.referencedIndexId() != ForeignKeyDef.PRIMARY_KEY
                     && ((leaf.hasDeleted && leaf.hasInserted) || Lists.anyMatch(ordinals, leaf::restores));
-            if (!from.isEmpty() && !to.isEmpty() && leaf.needsWrites() && (mayHaveMoved || mayReassign)) {
+            if (!from.isEmpty() && !to.isEmpty() && (mayHaveMoved || (mayReassign && leaf.needsWrites()))) {
                 conflicts.add(
                         child.after,
                         DdlGenerator.name(child.after) + " t JOIN " + DdlGenerator.name(leaf.after) + " p ON "
@@ -81,17 +79,20 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
     }
 
     /**
-     * Returns the condition that the parent has its key from the migration. The earlier row with that key is the same
-     * one if it has the same primary key, or differs in nothing else.
+     * Returns the condition that the parent has its key from the migration. Unless keys may have moved, the earlier
+     * row with that key is the same one if it has the same primary key, or differs in nothing else.
      */
     private String isReassigned(RowChanges leaf, List<Pair> columns, boolean mayHaveMoved) {
         List<Pair> changed = Lists.filter(columns, leaf.changed::contains);
         List<Pair> values =
                 Lists.filter(leaf.pairs, pair -> !leaf.before.primaryKey().contains(pair.beforeOrdinal()));
-        String isSameRow =
-                (mayHaveMoved && !leaf.dropped.isEmpty() ? "false" : all(values, pair -> "NOT " + isChanged(pair)))
-                        + (mayHaveMoved ? "" : "\n        OR " + sameKey("a", leaf.after, "b", leaf.before));
-        return any(changed.isEmpty() ? columns : changed, pair -> isUnwritten("p", pair)) + "\n    AND "
+        String isUnwritten = any(changed.isEmpty() ? columns : changed, pair -> isUnwritten("p", pair));
+        if (mayHaveMoved) {
+            return isUnwritten;
+        }
+        String isSameRow = all(values, pair -> "NOT " + isChanged(pair)) + "\n        OR "
+                + sameKey("a", leaf.after, "b", leaf.before);
+        return isUnwritten + "\n    AND "
                 + notExists(
                         migration().beforeItem(leaf.before.id()),
                         all(columns, pair -> {

@@ -138,22 +138,30 @@ final class RowChanges {
 
     /** Returns whether a key that both versions have may denote different rows. */
     private boolean isReassigned() {
-        return before.hasPrimaryKey() && migration.point().reassignedTableIds().contains(before.id());
+        return before.hasPrimaryKey()
+                && hasSameKey()
+                && migration.point().reassignedTableIds().contains(before.id());
     }
 
-    /** Returns the checks for the rows of a table, or for those of all partitions, between which a row can move. */
-    static List<Scope> keyChecks(List<RowChanges> leaves) {
+    /** Returns whether the keys of a table, or of any of its partitions, do not pair the rows of the two versions. */
+    static boolean areUnpaired(List<RowChanges> leaves) {
+        return Lists.anyMatch(leaves, leaf -> leaf.isReplaced || leaf.isReassigned());
+    }
+
+    /**
+     * Returns the checks for the rows of a table, or for those of all partitions, between which a row can move.
+     *
+     * @param hasLostTable whether the table has lost a partition, or has the name of another table
+     */
+    static List<Scope> keyChecks(List<RowChanges> leaves, boolean hasLostTable) {
         if (Lists.anyMatch(leaves, leaf -> leaf.isReplaced)) {
             return List.of(Scope.ALL, Scope.REUSED);
         }
-        boolean hasDeleted = Lists.anyMatch(leaves, leaf -> leaf.hasDeleted);
         boolean hasInserted = Lists.anyMatch(leaves, leaf -> leaf.hasInserted);
         List<Scope> scopes = new ArrayList<>();
-        if (Lists.anyMatch(leaves, leaf -> leaf.isReassigned() && !leaf.dropped.isEmpty())) {
-            scopes.add(Scope.ALL); // Rows that look unchanged may have differed in a dropped column.
-        } else if (Lists.anyMatch(leaves, leaf -> leaf.isReassigned() && !leaf.changed.isEmpty())) {
-            scopes.add(Scope.WRITTEN);
-        } else if (hasDeleted && hasInserted) {
+        if (areUnpaired(leaves)) {
+            scopes.add(Scope.ALL);
+        } else if (hasInserted && (hasLostTable || Lists.anyMatch(leaves, leaf -> leaf.hasDeleted))) {
             scopes.add(Scope.INSERTED);
         }
         boolean hasDamaged = Lists.anyMatch(leaves, leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()));

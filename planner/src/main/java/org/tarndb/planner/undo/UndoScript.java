@@ -303,7 +303,12 @@ public final class UndoScript {
     /** Adds the checks for the identity of rows. */
     private void addKeyChecks(Conflicts conflicts) {
         for (TableDef table : Lists.filter(List.copyOf(after.tables()), root -> after.parentOf(root) == null)) {
-            RowChanges.keyChecks(leavesOf(table, after)).forEach(scope -> conflicts.ofKeys(table, scope));
+            List<Long> ids = Lists.map(after.withPartitions(table), TableDef::id);
+            boolean hasLostTable = Stream.of(before.table(table.id()), before.table(table.name()))
+                    .filter(Objects::nonNull)
+                    .flatMap(earlier -> before.withPartitions(earlier).stream())
+                    .anyMatch(earlier -> !ids.contains(earlier.id()));
+            RowChanges.keyChecks(leavesOf(table, after), hasLostTable).forEach(scope -> conflicts.ofKeys(table, scope));
         }
         for (TableDef table : before.tables()) {
             if (before.parentOf(table) == null

@@ -369,7 +369,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                                             + " has changed the same tables"))
                             .withHint(
                                     undoneBy(entries, later.migrationId()) == 0
-                                            ? "Undo that migration first."
+                                            ? "Undo that migration first. If it has changed no value, purge its restore point."
                                             : "That migration is itself an undo. Repair the rows with AS OF CSN "
                                                     + (point.csn() - 1) + ".");
         }
