@@ -50,7 +50,10 @@ public final class SlotReader implements AutoCloseable {
     private final List<String> publications;
     private final int processId;
     private final long epoch;
-    private final Map<CapturedCommit.Section, TableDecoder> decoders = new HashMap<>();
+
+    /** The latest decoder of each table. Earlier ones would retain its definitions from before each migration. */
+    private final Map<Long, TableDecoder> decoders = new HashMap<>();
+
     private Iterator<CapturedCommit> batch = Collections.emptyIterator();
     private volatile Signal changed = new Signal();
     private volatile long position;
@@ -189,8 +192,12 @@ public final class SlotReader implements AutoCloseable {
         }
         List<TableDecoder> tables = new ArrayList<>(commit.sections().size());
         for (CapturedCommit.Section section : commit.sections()) {
-            tables.add(decoders.computeIfAbsent(
-                    section, same -> read(version -> new TableDecoder(ChangeLog.of(version), section, publications))));
+            TableDecoder decoder = decoders.get(section.tableId());
+            if (decoder == null || !decoder.section.equals(section)) {
+                decoder = read(version -> new TableDecoder(ChangeLog.of(version), section, publications));
+                decoders.put(section.tableId(), decoder);
+            }
+            tables.add(decoder);
         }
         return new StreamTransaction(this, commit, tables);
     }

@@ -17,6 +17,7 @@ import org.tarndb.txn.stream.StreamEvent.Kind;
 
 /** One table of a commit through the publications of a reader, and the translation of its operations. Immutable. */
 final class TableDecoder {
+    final Section section;
     final long tableId;
     final @Nullable Projection before;
     final @Nullable Projection after;
@@ -29,6 +30,7 @@ final class TableDecoder {
     private final List<Projection> formats = new ArrayList<>();
 
     TableDecoder(ChangeLog log, Section section, List<String> publications) {
+        this.section = section;
         this.tableId = section.tableId();
         this.bulk = section.bulk();
         this.before = project(log, section.before(), publications);
