@@ -104,6 +104,9 @@ final class RetentionLimit {
                     && newest.loss() == RestorePoint.Loss.FEW_ROWS
                     && startNanos - batchPauseEndNanos < 0;
             boolean measuresSpace = !isInLoop && startNanos - pauseEndNanos >= 0;
+            if (measuresSpace) { // Otherwise each writer that appends to a key log meanwhile would repeat it.
+                pauseEndNanos = clock.deadlineAfter(INTERVAL_NANOS);
+            }
             ChangeLog log = ChangeLog.of(tip);
             retainsTables =
                     log.retainsTables() || !tip.catalog().restorePoints().isEmpty();
