@@ -1,19 +1,12 @@
 package org.tarndb.storage.tree;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An estimator for the heap memory that one tree does not share with another, assuming compressed references.
  *
- * <p>The trees are compared by node identity, level by level, and shared subtrees are skipped. This is sufficient
- * because a node has one parent per tree: a shared child of an unshared node also has an unshared parent in the other
- * tree.
+ * <p>Each node, key and value is compared by identity with the one that the other tree has for the same key, and shared
+ * subtrees are skipped. Committers call it for whole tables, so it builds no set of their rows.
  */
 final class HeapBytes {
     private static final int REFERENCE_BYTES = 4;
@@ -27,26 +20,29 @@ final class HeapBytes {
 
     private HeapBytes() {}
 
-    /** Returns the size of the nodes, keys and values reachable from {@code root} but not from {@code other}. */
-    static long unsharedBytes(Node root, Node other) {
+    /** Returns the size of the nodes, keys and values reachable from a node but not from the root of another tree. */
+    static long unsharedBytes(Node node, Node otherRoot) {
+        Node twin = node.keyCount == 0 ? otherRoot : nodeAt(otherRoot, node.level(), node.key(0));
+        if (twin == node) {
+            return 0;
+        }
         long bytes = 0;
-        List<Node> nodes = List.of(root);
-        List<Node> otherNodes = List.of(other);
-        while (!nodes.isEmpty()) {
-            int level = nodes.get(0).level();
-            while (!otherNodes.isEmpty() && otherNodes.get(0).level() > level) {
-                otherNodes = children(otherNodes);
+        // The prefix array is shared whenever the key storage is.
+        if (keyStorage(node) != keyStorage(twin)) {
+            bytes += node.packed == null ? array(node.keys.length, REFERENCE_BYTES) : node.packed.heapBytes();
+            bytes += array(node.prefixes.length, Long.BYTES);
+        }
+        if (!(node instanceof InnerNode inner)) {
+            return bytes + LEAF_BYTES + entryBytes((LeafNode) node, twin, otherRoot);
+        }
+        bytes += INNER_NODE_BYTES + array(inner.children.length, REFERENCE_BYTES);
+        if (!(twin instanceof InnerNode other && other.counts == inner.counts)) {
+            bytes += array(inner.counts.length, Integer.BYTES);
+        }
+        for (int i = 0; i < inner.size(); i++) {
+            if (!(twin instanceof InnerNode other && i < other.size() && other.children[i] == inner.children[i])) {
+                bytes += unsharedBytes(inner.children[i], otherRoot);
             }
-            if (!otherNodes.isEmpty() && otherNodes.get(0).level() == level) {
-                List<Node> unshared = without(nodes, otherNodes);
-                otherNodes = without(otherNodes, nodes);
-                nodes = unshared;
-            }
-            Set<Object> shared = contents(otherNodes, level);
-            for (Node node : nodes) {
-                bytes += bytes(node, shared);
-            }
-            nodes = level == 0 ? List.of() : children(nodes);
         }
         return bytes;
     }
@@ -56,82 +52,44 @@ final class HeapBytes {
         return array(array.length, 1);
     }
 
-    private static List<Node> children(List<Node> nodes) {
-        List<Node> children = new ArrayList<>();
-        for (Node node : nodes) {
-            if (node instanceof InnerNode inner) {
-                children.addAll(Arrays.asList(inner.children).subList(0, inner.size()));
-            }
+    /** Returns the highest node, up to a level, whose range contains a key. */
+    private static Node nodeAt(Node root, int level, byte[] key) {
+        Node node = root;
+        while (node instanceof InnerNode inner && inner.level() > level) {
+            node = inner.children[inner.childIndex(key)];
         }
-        return children;
-    }
-
-    private static List<Node> without(List<Node> nodes, List<Node> others) {
-        Set<Node> excluded = identitySet();
-        excluded.addAll(others);
-        List<Node> rest = new ArrayList<>();
-        for (Node node : nodes) {
-            if (!excluded.contains(node)) {
-                rest.add(node);
-            }
-        }
-        return rest;
-    }
-
-    /** Collects the key arrays, keys and values, which even distinct nodes can share. */
-    private static Set<Object> contents(List<Node> nodes, int level) {
-        Set<Object> contents = identitySet();
-        for (Node node : nodes) {
-            if (node.level() == level) {
-                contents.add(keyStorage(node));
-                if (node instanceof LeafNode leaf) {
-                    contents.addAll(Arrays.asList(leaf.keys).subList(0, unpackedKeyCount(leaf)));
-                    contents.addAll(Arrays.asList(leaf.values()).subList(0, storedValueCount(leaf)));
-                    contents.add(leaf.commonValue());
-                } else {
-                    contents.add(((InnerNode) node).counts);
-                }
-            }
-        }
-        return contents;
+        return node;
     }
 
     private static Object keyStorage(Node node) {
         return node.packed == null ? node.keys : node.packed;
     }
 
-    private static int unpackedKeyCount(LeafNode leaf) {
-        return leaf.packed == null ? leaf.keyCount : 0;
-    }
-
-    private static int storedValueCount(LeafNode leaf) {
-        return leaf.commonValue() == null ? leaf.keyCount : 0;
-    }
-
-    private static long bytes(Node node, Set<Object> shared) {
-        long bytes = 0;
-        // The prefix array is shared whenever the key storage is.
-        if (!shared.contains(keyStorage(node))) {
-            bytes += node.packed == null ? array(node.keys.length, REFERENCE_BYTES) : node.packed.heapBytes();
-            bytes += array(node.prefixes.length, Long.BYTES);
-        }
-        if (node instanceof InnerNode inner) {
-            return bytes
-                    + INNER_NODE_BYTES
-                    + array(inner.children.length, REFERENCE_BYTES)
-                    + (shared.contains(inner.counts) ? 0 : array(inner.counts.length, Integer.BYTES));
-        }
-        LeafNode leaf = (LeafNode) node;
-        bytes += LEAF_BYTES;
-        for (int i = 0; i < unpackedKeyCount(leaf); i++) {
-            bytes += unsharedSize(leaf.keys[i], shared);
-        }
-        if (leaf.commonValue() != null) {
-            return bytes + unsharedSize(leaf.commonValue(), shared);
-        }
-        bytes += array(leaf.values().length, REFERENCE_BYTES);
-        for (int i = 0; i < leaf.keyCount; i++) {
-            bytes += unsharedSize(leaf.value(i), shared);
+    /** Returns the size of a leaf's values and unpacked keys, given the other tree's node for its first key. */
+    private static long entryBytes(LeafNode leaf, Node twin, Node otherRoot) {
+        LeafNode other = twin instanceof LeafNode first ? first : LeafNode.EMPTY;
+        boolean hasValues = leaf.commonValue() == null;
+        long bytes = hasValues ? array(leaf.values().length, REFERENCE_BYTES) : 0;
+        boolean sharesKeys = leaf.sharesKeysWith(other);
+        int count = hasValues || (!sharesKeys && leaf.packed == null) ? leaf.keyCount : Math.min(1, leaf.keyCount);
+        int next = 0;
+        for (int i = 0; i < count; i++) {
+            int found = next;
+            if (!sharesKeys && (next == other.keyCount || leaf.compareKey(i, other, next) != 0)) {
+                byte[] key = leaf.key(i);
+                found = other.find(key);
+                if (found == ~other.keyCount) {
+                    other = (LeafNode) nodeAt(otherRoot, 0, key);
+                    found = other.find(key);
+                }
+            }
+            if (leaf.packed == null) {
+                bytes += unsharedSize(leaf.keys[i], found < 0 ? null : other.keyBytes(found));
+            }
+            if (hasValues || i == 0) {
+                bytes += unsharedSize(leaf.value(i), found < 0 ? null : other.value(found));
+            }
+            next = found < 0 ? ~found : found + 1;
         }
         return bytes;
     }
@@ -140,16 +98,12 @@ final class HeapBytes {
      * Returns the size of an unshared key or value. Empty arrays are shared constants, and values other than byte
      * arrays are not counted.
      */
-    private static long unsharedSize(@Nullable Object part, Set<Object> shared) {
-        return part instanceof byte[] array && array.length > 0 && !shared.contains(part) ? of(array) : 0;
+    private static long unsharedSize(Object part, @Nullable Object counterpart) {
+        return part != counterpart && part instanceof byte[] array && array.length > 0 ? of(array) : 0;
     }
 
     static long array(int length, int elementBytes) {
         long bytes = ARRAY_HEADER_BYTES + (long) length * elementBytes;
         return (bytes + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
-    }
-
-    private static <T> Set<T> identitySet() {
-        return Collections.newSetFromMap(new IdentityHashMap<>());
     }
 }

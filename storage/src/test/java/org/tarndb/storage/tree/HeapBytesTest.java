@@ -100,7 +100,7 @@ class HeapBytesTest {
 
     @Test
     void countsOnlyUnsharedObjects() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < 1000; seed++) {
             Random random = new Random(seed);
             Fanout fanout = new Fanout(4 + random.nextInt(6), 4 + random.nextInt(6));
             Tree<byte[]> before = randomTree(random, fanout, random.nextInt(400));
@@ -112,6 +112,22 @@ class HeapBytesTest {
             long expected = unshared.stream().mapToLong(HeapBytesTest::bytes).sum();
             assertEquals(expected, before.bytesNotIn(after), "seed " + seed);
         }
+    }
+
+    @Test
+    void comparesRewrittenTreeWithoutAllocatingForItsEntries() {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        Random random = new Random(1);
+        Tree<byte[]> before = randomTree(random, Fanout.DEFAULT, 50_000);
+        TreeEditor<byte[]> editor = before.edit();
+        for (Cursor<byte[]> cursor = before.cursor(KeyRange.all()); cursor.next(); ) {
+            editor.put(cursor.key(), new byte[8]);
+        }
+        Tree<byte[]> after = editor.build();
+        long start = threads.getCurrentThreadAllocatedBytes();
+        long bytes = after.bytesNotIn(before);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - start;
+        assertTrue(bytes > 24 * after.size() && allocated < bytes / 10, allocated + " bytes to measure " + bytes);
     }
 
     /** A bulk-loaded index leaf needs only its packed keys and an 8-byte prefix per key. */
