@@ -2,13 +2,16 @@ package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.Threads;
@@ -76,6 +79,23 @@ class OnlinePartitionTest {
                 recovered.expect("[[31]]", INDEXES);
                 assertConsistent(recovered);
             }
+        }
+    }
+
+    @Test
+    void partitionForgetsDroppedParts() {
+        try (Node node = withPartitions(0)) {
+            Set<Integer> sizes = new HashSet<>();
+            for (int i = 0; i < 4; i++) {
+                node.run("CREATE INDEX i ON t (v)", "ALTER TABLE t ADD CONSTRAINT k CHECK (v >= 0)");
+                sizes.add(node.engine.database().confirmedVersion().catalog().tables().stream()
+                        .map(TableDef::partitionBound)
+                        .mapToInt(bound -> bound == null ? 0 : bound.inherited().size())
+                        .sum());
+                node.run("DROP INDEX i", "ALTER TABLE t DROP CONSTRAINT k");
+            }
+            assertEquals(1, sizes.size(), sizes::toString);
+            node.expect("error 42P16", "ALTER TABLE a DROP CONSTRAINT a_pkey");
         }
     }
 

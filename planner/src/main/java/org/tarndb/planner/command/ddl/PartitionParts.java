@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -138,6 +139,11 @@ final class PartitionParts {
 
     private void saveBound() {
         if (!bound.equals(table().partitionBound())) {
+            for (Map.Entry<Long, Long> link : bound.inherited().entrySet()) {
+                if (table().addressOfPart(link.getKey()) == null && parent.addressOfPart(link.getValue()) == null) {
+                    bound = bound.withInherited(link.getKey(), PartitionBound.NO_PART); // Both have been dropped.
+                }
+            }
             ddl.schema().setBound(table(), bound);
         }
     }
