@@ -1,9 +1,9 @@
 package org.tarndb.txn.shared;
 
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.env.Clock;
@@ -39,7 +39,7 @@ final class RetentionLimit {
     private final Clock clock;
 
     /** The catalog at the last measurement. Retaining a table changes the catalog. */
-    private volatile @Nullable Catalog measured;
+    private volatile WeakReference<Catalog> measured = new WeakReference<>(null);
 
     /** Whether restore points have been released since the last call of {@link #takeReleased}. */
     private final AtomicBoolean released = new AtomicBoolean();
@@ -68,8 +68,10 @@ final class RetentionLimit {
     /** Invalidates the slots and releases the restore points that retain too much, if a measurement is due. */
     void enforce() {
         Catalog catalog = pipeline.tip().catalog();
-        if ((catalog.streams().capturing() || !catalog.restorePoints().isEmpty())
-                && (catalog != measured || (retainsTables && clock.nanoTime() - dueNanos >= 0))
+        if (!catalog.streams().capturing() && catalog.restorePoints().isEmpty()) {
+            return;
+        }
+        if ((!measured.refersTo(catalog) || (retainsTables && clock.nanoTime() - dueNanos >= 0))
                 && pipeline.writeError() == null) {
             measure();
         }
@@ -104,6 +106,7 @@ final class RetentionLimit {
                     && newest.loss() == RestorePoint.Loss.FEW_ROWS
                     && startNanos - batchPauseEndNanos < 0;
             boolean measuresSpace = !isInLoop && startNanos - pauseEndNanos >= 0;
+            isSpacePostponed = !measuresSpace;
             if (measuresSpace) { // Otherwise each writer that appends to a key log meanwhile would repeat it.
                 pauseEndNanos = clock.deadlineAfter(INTERVAL_NANOS);
             }
@@ -111,7 +114,7 @@ final class RetentionLimit {
             retainsTables =
                     log.retainsTables() || !tip.catalog().restorePoints().isEmpty();
             dueNanos = clock.deadlineAfter(INTERVAL_NANOS);
-            measured = tip.catalog();
+            measured = new WeakReference<>(tip.catalog());
             for (Slot slot : log.slots()) {
                 if (log.retainsTables() && log.retainedBytes(slot, tip) > ChangeLog.limitBytes(tip.catalog(), slot)) {
                     ChangeSlot change =
@@ -129,7 +132,6 @@ final class RetentionLimit {
                         null);
                 released.set(true);
             }
-            isSpacePostponed = !measuresSpace;
             if (measuresSpace) { // Comparing tables on the heap takes longer the more they differ.
                 long nanos = clock.nanoTime() - startNanos;
                 pauseEndNanos = clock.deadlineAfter(nanos < MIN_PAUSING_NANOS ? 0 : CHANGED_PAUSE_FACTOR * nanos);
@@ -137,7 +139,7 @@ final class RetentionLimit {
                 dueNanos = clock.deadlineAfter(Math.max(INTERVAL_NANOS, PAUSE_FACTOR * nanos));
             }
         } catch (TarnException e) {
-            measured = null; // The caller's commit has succeeded, and the next one measures again.
+            measured.clear(); // The caller's commit has succeeded, and the next one measures again.
         }
     }
 }
