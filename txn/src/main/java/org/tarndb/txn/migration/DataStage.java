@@ -132,6 +132,11 @@ final class DataStage extends Stage {
     }
 
     @Override
+    boolean insertsRows() {
+        return inserts;
+    }
+
+    @Override
     Numbering numbering() {
         return numbering;
     }
@@ -709,6 +714,7 @@ final class DataStage extends Stage {
             Map<Long, TableVersion> slices = slices(units);
             TableVersion slice = data(slices, sources.get(0));
             WriteSet changed = execute(round, slices, SortedStore.empty(), units, null, values);
+            writtenRows += changed.changesOf(target.id()).size();
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {
                     rows.put(key, row == WriteSet.DELETED ? null : Round.attach(target, slice, row));

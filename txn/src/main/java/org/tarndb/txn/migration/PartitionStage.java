@@ -103,6 +103,11 @@ final class PartitionStage extends Stage {
     }
 
     @Override
+    boolean insertsRows() {
+        return true;
+    }
+
+    @Override
     void advance(Round round) {
         TableVersion input = inputs.read(round, table.id());
         SortedStore routed = routes.current(round);
@@ -138,7 +143,7 @@ final class PartitionStage extends Stage {
                 added++;
             }
         }
-        writtenRows = result == null ? added : writtenRows;
+        writtenRows += added;
         result = round.apply(table, old, rows.build(), true);
         keys = newKeys.build();
         lastInput = input;

@@ -117,7 +117,7 @@ final class ReferenceStage extends Stage {
         }
         if (performsAction) {
             SortedStore changed = rows.build();
-            writtenRows = isFirst ? changed.size() : writtenRows;
+            writtenRows += changed.size();
             result = round.apply(child, result == null ? round.fork(child, children) : result, changed, true);
         }
         lastChildren = children;

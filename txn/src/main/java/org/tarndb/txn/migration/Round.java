@@ -124,8 +124,9 @@ final class Round {
         stage.advance(this);
         stageRows = rows;
         changesByTarget.merge(stage.tableId(), changedRows - before, Math::max);
-        if (stage.result() != null) {
-            results.put(stage.tableId(), stage.result());
+        TableVersion input = stage.result() == null ? null : results.put(stage.tableId(), stage.result());
+        if (input != null && stage.insertsRows()) {
+            runUncounted(() -> stage.reportReassignedKeys(this, input));
         }
     }
 

@@ -1,7 +1,9 @@
 package org.tarndb.txn.migration;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.statement.DeferredStage;
@@ -28,11 +30,14 @@ abstract sealed class Stage implements DeferredStage
     @Nullable
     TableVersion result;
 
-    /** The number of rows that the stage wrote when it last computed its whole result. */
+    /** The number of rows that the stage has written in its last complete run and in the repairs since. */
     long writtenRows;
 
     /** The runs of the first result that the stage has written, unless it has met large values. */
     List<Run> writtenRuns = List.of();
+
+    /** The committed table at the last call of {@link #reportReassignedKeys}. */
+    private @Nullable TableVersion lastCommitted;
 
     Stage(Inputs inputs, long tableId) {
         this.inputs = inputs;
@@ -69,6 +74,30 @@ abstract sealed class Stage implements DeferredStage
     /** Returns true, or throws AssertionError if the result differs from that of a complete run. */
     boolean verify(Round round) {
         return true;
+    }
+
+    /** Returns whether the result can have keys that the input lacks. */
+    boolean insertsRows() {
+        return false;
+    }
+
+    /**
+     * Reports whether the stage has inserted the key of a writer's new row, which an earlier stage removes. The
+     * insertion could not report that, because it may have come first and needs no repair.
+     */
+    final void reportReassignedKeys(Round round, TableVersion input) {
+        TableDef table = inputs.table(tableId);
+        TableVersion committed = round.version().table(tableId);
+        if (lastCommitted != null && committed != null && table.hasPrimaryKey()) {
+            round.forEachChange(lastCommitted, committed, change -> {
+                if (change.before() == null
+                        && input.rows().get(change.key()) == null
+                        && Objects.requireNonNull(result).rows().get(change.key()) != null) {
+                    round.statement().transaction().changedKeys().onReassigned(table, true);
+                }
+            });
+        }
+        lastCommitted = committed;
     }
 
     /** Returns whether the result shares no row with the input. */
