@@ -176,12 +176,7 @@ final class TimeUses implements StoredTimes {
     }
 
     private long rootId(TableDef table) {
-        return rootOf(catalog.get(), table).id();
-    }
-
-    private static TableDef rootOf(Catalog catalog, TableDef table) {
-        List<TableDef> levels = catalog.withAncestors(table);
-        return levels.get(levels.size() - 1);
+        return catalog.get().rootOf(table).id();
     }
 
     private Stream<ObjectAddress> columnsOf(TableDef table, int ordinal) {
@@ -191,7 +186,7 @@ final class TimeUses implements StoredTimes {
     /** Returns a column, and the same one at all levels of its partitioned table. */
     static Stream<ObjectAddress> columnsOf(Catalog catalog, TableDef table, int ordinal) {
         String name = table.columns().get(ordinal).name();
-        return catalog.withPartitions(rootOf(catalog, table)).stream()
+        return catalog.withPartitions(catalog.rootOf(table)).stream()
                 .filter(level -> level.ordinalOf(name) >= 0)
                 .map(level -> ObjectAddress.column(level, level.ordinalOf(name)));
     }

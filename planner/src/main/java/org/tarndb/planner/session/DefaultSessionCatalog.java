@@ -138,8 +138,7 @@ record DefaultSessionCatalog(SqlEngine engine, SessionTransaction transaction, S
 
     /** Creating a history can read whole tables. An undo's first check of a table does so, and not its last round. */
     private KeyHistory keyHistory(UndoneMigration undone, TableDef table, EvaluationContext context) {
-        List<TableDef> levels = undone.point().after().withAncestors(table);
-        TableDef root = levels.get(levels.size() - 1);
+        TableDef root = undone.point().after().rootOf(table);
         Supplier<KeyHistory> history = () -> new KeyHistory(undone, root, context.cancellation());
         SessionMigration migration = transaction.migration();
         return migration == null

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.storage.catalog.Catalog;
@@ -30,14 +31,17 @@ final class Drops {
 
     private final Catalog catalog;
     private final Predicate<ObjectAddress> isNew;
+    private final LongPredicate isDetached;
     private final Set<ObjectAddress> dropped = new HashSet<>();
     private final Set<ObjectAddress> converted = new HashSet<>();
 
     /**
      * @param catalog the catalog after the migration
      * @param isNew selects the objects and columns that the migration has created
+     * @param isDetached selects the partitions that the undo detaches after dropping foreign keys, and before the rest
      */
-    Drops(Catalog catalog, Predicate<ObjectAddress> isNew) {
+    Drops(Catalog catalog, Predicate<ObjectAddress> isNew, LongPredicate isDetached) {
+        this.isDetached = isDetached;
         this.catalog = catalog;
         this.isNew = isNew;
     }
@@ -116,6 +120,9 @@ final class Drops {
             ObjectAddress dependent = unitOf(catalog, edge.dependent());
             boolean isKept = (dependent.kind() == ObjectKind.TABLE || dependent.kind() == ObjectKind.SEQUENCE)
                     && !isNew.test(dependent);
+            isKept |= edge.type() == Dependency.Type.PARTITION
+                    && isDetached.test(dependent.id())
+                    && !isForeignKey(address);
             if (edge.type() != Dependency.Type.NORMAL && !isKept && !contains(dependent)) {
                 dropped.add(dependent);
                 implied.add(dependent);
@@ -125,6 +132,12 @@ final class Drops {
         edges.stream()
                 .filter(edge -> edge.type() == Dependency.Type.NORMAL)
                 .forEach(edge -> addDependent(edge.dependent()));
+    }
+
+    boolean isForeignKey(ObjectAddress address) {
+        return address.kind() == ObjectKind.CONSTRAINT
+                && catalog.object(address.id()) instanceof TableDef table
+                && table.foreignKey(address.part()) != null;
     }
 
     private void addDependent(ObjectAddress dependent) {

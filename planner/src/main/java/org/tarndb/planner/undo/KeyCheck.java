@@ -40,7 +40,9 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
         /** Rejects any later write to a row of the migration's result. */
         ALL,
         /** Rejects any later write to a table that the migration has created. */
-        NEW
+        NEW,
+        /** Rejects any later write to a table that the migration has put in another's place. */
+        SUBSTITUTE
     }
 
     /** A table with rows. */
@@ -137,6 +139,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             case REUSED -> "newer rows of " + table.describe() + " may have the keys of earlier ones";
             case PARENTS -> "restored rows of " + table.describe() + " would reference other rows than before";
             case NEW -> table.describe() + " would be dropped, but has been written since";
+            case SUBSTITUTE -> table.describe() + " would lose its name or its parent, but has been written since";
             default ->
                 "the keys of " + table.describe() + " may have been changed, and such rows have been written since";
         };
@@ -156,6 +159,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             case NEW ->
                 "To discard the writes, delete " + check
                         + ". To keep the table, also rename it instead of dropping it.";
+            case SUBSTITUTE -> "To leave the writes in that table, delete " + check + ", and copy them afterward.";
             default ->
                 "To pair the rows by their keys anyway, delete " + check
                         + ". If the migration has changed a row's key, the"
@@ -191,7 +195,7 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
                 byte[] migrated = leaf.after.get(change.key());
                 byte[] row = change.after();
                 if (migrated == null) {
-                    if (scope == Scope.NEW && row != null) {
+                    if ((scope == Scope.NEW || scope == Scope.SUBSTITUTE) && row != null) {
                         rows.add(now.describe(row));
                     }
                 } else if ((row == null || leaf.after.differs(migrated, now, row)) && isChecked(leaf, change.key())) {

@@ -40,6 +40,9 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     private final TableDef root;
     private final Function<TableDef, KeyHistory> histories;
 
+    /** The logged keys that the table or its partitions reference. */
+    private final List<ReferencedColumns> parents;
+
     /** The migrations whose undos have returned all values of a key to their rows. */
     private final Map<ReferencedColumns, Set<Long>> cancelled = new HashMap<>();
 
@@ -62,7 +65,13 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
         this.before = migration.before();
         this.root = root;
         this.histories = histories;
-        for (ReferencedColumns parent : migration.point().parents()) {
+        this.parents = before.withPartitions(root).stream()
+                .flatMap(table -> table.foreignKeys().stream())
+                .map(ReferencedColumns::of)
+                .distinct()
+                .filter(migration.point().parents()::contains)
+                .toList();
+        for (ReferencedColumns parent : parents) {
             Set<Long> ids = new HashSet<>(Set.of(migration.entry().id()));
             List<KeyLog.Change> changes =
                     migration.point().keyLog(parent.logId()).changes();
@@ -125,7 +134,7 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
     @Override
     public void accept(DatabaseVersion version, Cancellation cancellation) {
         RestorePoint point = migration.pointIn(version);
-        for (ReferencedColumns parent : point.parents()) {
+        for (ReferencedColumns parent : parents) {
             Set<String> done = unreferenced.computeIfAbsent(parent, any -> new HashSet<>());
             Set<String> keys = new HashSet<>();
             boolean isIncomplete = !keepsPartitions(parent, version.catalog());
@@ -207,7 +216,9 @@ final class ParentCheck implements BiConsumer<DatabaseVersion, Cancellation> {
             };
             DiffCursor<byte[]> change = now.changesSince(seen.getOrDefault(leaf.id(), migrated), cancellation);
             while (change.next()) {
-                onWritten.accept(change.key(), change.after());
+                if (!Arrays.equals(change.before(), change.after())) { // Copies of a row need not share their array.
+                    onWritten.accept(change.key(), change.after());
+                }
             }
             histories.apply(migrated.table()).reusedKeys(version, leaf).forEach(key -> onWritten.accept(key, null));
             seen.put(leaf.id(), now);

@@ -10,6 +10,7 @@ import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.undo.RowChanges.Pair;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.TableDef;
 
 /**
@@ -55,43 +56,56 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
      */
     void ofReassignedKeys(List<RowChanges> leaves) {
         TableDef referenced = migration().before().requireTable(key.referencedTableId());
-        boolean mayHaveMoved = RowChanges.areUnpaired(leaves);
         List<Pair> from = pairs(child, key.columns());
+        if (from.isEmpty()) {
+            return;
+        }
+        if (new ForeignKeyReference(child.before, key)
+                .isRetargeted(
+                        migration().before(),
+                        migration().after(),
+                        id -> migration().point().writtenTableIds().contains(id))) {
+            reject(referenced, "", all(from, pair -> Values.of("t", pair.after()) + " IS NOT NULL") + isKept(from));
+            return;
+        }
+        boolean mayHaveMoved = RowChanges.areUnpaired(leaves);
         for (RowChanges leaf : leaves) {
             List<Integer> ordinals =
                     Lists.map(referenced.referencedColumns(key), ordinal -> leaf.before.ordinalOf(referenced, ordinal));
             List<Pair> to = pairs(leaf, ordinals);
             boolean mayReassign = key.referencedIndexId() != ForeignKeyDef.PRIMARY_KEY
                     && ((leaf.hasDeleted && leaf.hasInserted) || Lists.anyMatch(ordinals, leaf::restores));
-            if (!from.isEmpty() && !to.isEmpty() && (mayHaveMoved || (mayReassign && leaf.needsWrites()))) {
-                conflicts.add(
-                        child.after,
-                        DdlGenerator.name(child.after) + " t JOIN " + DdlGenerator.name(leaf.after) + " p ON "
+            if (!to.isEmpty() && (mayHaveMoved || (mayReassign && leaf.needsWrites()))) {
+                reject(
+                        leaf.after,
+                        " JOIN " + DdlGenerator.name(leaf.after) + " p ON "
                                 + all(Lists.range(to.size()), i -> matches(from.get(i), to.get(i))) + "\n    JOIN "
                                 + migration().afterItem(leaf.after.id()) + " ON "
                                 + sameKey("p", leaf.after, "a", leaf.after),
-                        isReassigned(leaf, to, mayHaveMoved) + isKept(from),
-                        "newer references of " + describe() + " may point to other rows of " + leaf.after.describe()
-                                + " afterward",
-                        "To leave them with their keys, delete the next statement, and correct them afterward.");
+                        isReassigned(leaf, to, mayHaveMoved) + isKept(from));
             }
         }
     }
 
+    private void reject(TableDef parent, String joins, String condition) {
+        conflicts.add(
+                child.after,
+                DdlGenerator.name(child.after) + " t" + joins,
+                condition,
+                "newer references of " + describe() + " may point to other rows of " + parent.describe() + " afterward",
+                "To leave them with their keys, delete the next statement, and correct them afterward.");
+    }
+
     /**
      * Returns the condition that the parent has its key from the migration. Unless keys may have moved, the earlier
-     * row with that key is the same one if it has the same primary key, or differs in nothing else.
+     * row with that key is the same one if it has the same primary key.
      */
     private String isReassigned(RowChanges leaf, List<Pair> columns, boolean mayHaveMoved) {
         List<Pair> changed = Lists.filter(columns, leaf.changed::contains);
-        List<Pair> values =
-                Lists.filter(leaf.pairs, pair -> !leaf.before.primaryKey().contains(pair.beforeOrdinal()));
         String isUnwritten = any(changed.isEmpty() ? columns : changed, pair -> isUnwritten("p", pair));
         if (mayHaveMoved) {
             return isUnwritten;
         }
-        String isSameRow = all(values, pair -> "NOT " + isChanged(pair)) + "\n        OR "
-                + sameKey("a", leaf.after, "b", leaf.before);
         return isUnwritten + "\n    AND "
                 + notExists(
                         migration().beforeItem(leaf.before.id()),
@@ -100,7 +114,7 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
                                     return Values.of("a", pair.after()) + cast + " = " + Values.of("b", pair.before())
                                             + cast;
                                 })
-                                + "\n        AND (" + isSameRow + ")");
+                                + "\n        AND " + sameKey("a", leaf.after, "b", leaf.before));
     }
 
     /** Returns the further conditions that the undo neither restores a reference nor deletes its row. */
@@ -153,7 +167,7 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
     }
 
     private static <T> String all(List<T> items, Function<T, String> condition) {
-        return items.isEmpty() ? "true" : String.join(" AND ", Lists.map(items, condition));
+        return String.join(" AND ", Lists.map(items, condition));
     }
 
     private static <T> String any(List<T> items, Function<T, String> condition) {

@@ -75,7 +75,7 @@ final class RowChanges {
         }
     }
 
-    /** Returns whether equal stored keys denote the same row in both versions. */
+    /** Returns whether both versions have the same key columns with the same encoding. */
     private boolean hasSameKey() {
         return Lists.map(before.primaryKey(), before::columnNumber)
                         .equals(Lists.map(after.primaryKey(), after::columnNumber))
@@ -151,9 +151,9 @@ final class RowChanges {
     /**
      * Returns the checks for the rows of a table, or for those of all partitions, between which a row can move.
      *
-     * @param hasLostTable whether the table has lost a partition, or has the name of another table
+     * @param hasRemovedRows whether the migration has removed rows anywhere, from which the inserted ones may stem
      */
-    static List<Scope> keyChecks(List<RowChanges> leaves, boolean hasLostTable) {
+    static List<Scope> keyChecks(List<RowChanges> leaves, boolean hasRemovedRows) {
         if (Lists.anyMatch(leaves, leaf -> leaf.isReplaced)) {
             return List.of(Scope.ALL, Scope.REUSED);
         }
@@ -161,7 +161,7 @@ final class RowChanges {
         List<Scope> scopes = new ArrayList<>();
         if (areUnpaired(leaves)) {
             scopes.add(Scope.ALL);
-        } else if (hasInserted && (hasLostTable || Lists.anyMatch(leaves, leaf -> leaf.hasDeleted))) {
+        } else if (hasInserted && hasRemovedRows) {
             scopes.add(Scope.INSERTED);
         }
         boolean hasDamaged = Lists.anyMatch(leaves, leaf -> !(leaf.changed.isEmpty() && leaf.dropped.isEmpty()));
@@ -176,7 +176,7 @@ final class RowChanges {
 
     /**
      * Returns the condition that row {@code a} or {@code b} is a version of the current row {@code t}. No statement
-     * pairs current rows in any other way. The subquery reads the key log once for each run, outside parallel workers.
+     * writes current rows by any other pairing. The subquery reads the key log once for each run, outside parallel workers.
      *
      * @param current the definition of {@code t} at that point of the script
      */

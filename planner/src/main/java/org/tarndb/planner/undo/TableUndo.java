@@ -98,6 +98,16 @@ final class TableUndo {
                 pair -> !pair.after().isGenerated() && after.ordinalOfSameColumn(before, pair.beforeOrdinal()) < 0);
     }
 
+    /** Returns whether the undo would have to merge rows while it has dropped a generated column of their key. */
+    boolean losesKeyOfMerge() {
+        return !(rows.changed.isEmpty() && rows.dropped.isEmpty())
+                && !rows.isReplaced
+                && Lists.anyMatch(
+                        before.primaryKey(),
+                        ordinal -> before.columns().get(ordinal).isGenerated()
+                                && !keeps(ObjectAddress.column(before, ordinal)));
+    }
+
     private boolean isConverted(Pair pair) {
         return drops.converts(ObjectAddress.column(after, pair.afterOrdinal()));
     }

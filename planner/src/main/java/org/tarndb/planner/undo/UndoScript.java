@@ -31,6 +31,7 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -85,7 +86,8 @@ public final class UndoScript {
         this.earlierDdl = new DdlGenerator(before, session);
         this.laterDdl = new DdlGenerator(after, session);
         this.renames = new Renames(before, after, session);
-        this.drops = new Drops(after, address -> !before.contains(address));
+        this.drops = new Drops(
+                after, address -> !before.contains(address), id -> before.object(id) != null && !followsParent(id));
         this.merge = new RowMerge(
                 migration,
                 script,
@@ -121,7 +123,8 @@ public final class UndoScript {
     private static UndoScript authorized(
             UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
         UndoScript undo = new UndoScript(migration, user, session);
-        migration.point().tableIds().forEach(id -> migration.requireReader(id, user)); // Before any row is read
+        // Before any row is read
+        migration.point().affectedTableIds().forEach(id -> migration.requireReader(id, user));
         undo.plan(cancellation);
         undo.requirePrivileges();
         return undo;
@@ -261,10 +264,8 @@ public final class UndoScript {
             script.comment("Triggers do not fire for this transaction's writes. They keep firing for all others.");
             withRows.forEach(table -> script.alter(table, "DISABLE TRIGGER USER"));
         }
-        Predicate<ObjectAddress> isForeignKey = address -> address.kind() == ObjectKind.CONSTRAINT
-                && after.object(address.id()) instanceof TableDef table
-                && table.foreignKey(address.part()) != null
-                && after.inheritedFrom(address) == null;
+        Predicate<ObjectAddress> isForeignKey =
+                address -> drops.isForeignKey(address) && after.inheritedFrom(address) == null;
         addDrops(isForeignKey);
         Conflicts conflicts = new Conflicts(migration, laterDdl, script);
         addKeyChecks(conflicts);
@@ -302,13 +303,18 @@ public final class UndoScript {
 
     /** Adds the checks for the identity of rows. */
     private void addKeyChecks(Conflicts conflicts) {
+        boolean hasRemovedRows = before.tables().stream()
+                .anyMatch(table -> tables.containsKey(table.id())
+                        ? tables.get(table.id()).rows.hasDeleted
+                        : table.kind() == ObjectKind.TABLE && after.object(table.id()) == null);
         for (TableDef table : Lists.filter(List.copyOf(after.tables()), root -> after.parentOf(root) == null)) {
             List<Long> ids = Lists.map(after.withPartitions(table), TableDef::id);
             boolean hasLostTable = Stream.of(before.table(table.id()), before.table(table.name()))
                     .filter(Objects::nonNull)
                     .flatMap(earlier -> before.withPartitions(earlier).stream())
                     .anyMatch(earlier -> !ids.contains(earlier.id()));
-            RowChanges.keyChecks(leavesOf(table, after), hasLostTable).forEach(scope -> conflicts.ofKeys(table, scope));
+            RowChanges.keyChecks(leavesOf(table, after), hasRemovedRows || hasLostTable)
+                    .forEach(scope -> conflicts.ofKeys(table, scope));
         }
         for (TableDef table : before.tables()) {
             if (before.parentOf(table) == null
@@ -320,6 +326,9 @@ public final class UndoScript {
             }
         }
         for (TableUndo table : tables.values()) {
+            if (!table.rows.after.isPartitioned() && RestorePoint.isSubstitute(table.rows.after.id(), before, after)) {
+                conflicts.ofKeys(table.rows.after, KeyCheck.Scope.SUBSTITUTE);
+            }
             for (ForeignKeyDef key :
                     table.rows.before.isPartitioned() ? List.<ForeignKeyDef>of() : table.rows.before.foreignKeys()) {
                 ReferenceConflicts references = new ReferenceConflicts(conflicts, table.rows, key);
@@ -380,6 +389,13 @@ public final class UndoScript {
                         "Add the statements that restore the dropped column, in place of those that rename the new one,"
                                 + " and delete the next statement.",
                         "it has added a column at the position of one that it has dropped from "
+                                + table.rows.after.describe());
+            }
+            if (table.losesKeyOfMerge()) {
+                refuse(
+                        "In the statements that restore values, replace the key of t with its expression, and delete"
+                                + " the next statement.",
+                        "it has both altered the generated primary key and changed values of "
                                 + table.rows.after.describe());
             }
         }

@@ -605,6 +605,15 @@ class RestorePointTest {
     }
 
     @Test
+    void countsOldRowSchemasTowardSize() {
+        create();
+        for (int i = 0; i < 30; i++) {
+            run("ALTER TABLE t ADD x int", "ALTER TABLE t DROP x");
+        }
+        check("[[true]]", "SELECT max(restore_point_bytes) > 4 * min(restore_point_bytes)" + VIEW + " WHERE id < 60");
+    }
+
+    @Test
     void keepsFewRolledBackMigrations() {
         perform(() -> {
             engine = new SqlEngine(Database.openInMemory("trials", env(), options), () -> {});

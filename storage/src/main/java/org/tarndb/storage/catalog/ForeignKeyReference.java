@@ -1,10 +1,75 @@
 package org.tarndb.storage.catalog;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
 /** A foreign key together with the referencing table that declares it. */
 public record ForeignKeyReference(TableDef table, ForeignKeyDef key) {
     /** Returns whether a catalog has this foreign key, in any state. */
     public boolean existsIn(Catalog catalog) {
         TableDef declaring = catalog.table(table.id());
         return declaring != null && declaring.foreignKey(key.id()) != null;
+    }
+
+    /**
+     * Returns whether the referencing columns may denote the rows of another table, partition or column after a
+     * migration. If no foreign key has replaced a dropped one, their target is whatever has the earlier names.
+     *
+     * @param before the catalog that has this foreign key
+     * @param isWritten selects the IDs of the tables whose rows the migration has written
+     */
+    public boolean isRetargeted(Catalog before, Catalog after, Predicate<Long> isWritten) {
+        if (!(after.object(table.id()) instanceof TableDef child)) {
+            return false;
+        }
+        TableDef old = before.requireTable(key.referencedTableId());
+        if (!existsIn(after)) {
+            List<Integer> from = sameColumns(child, table, key.columns());
+            List<Integer> earlier = old.referencedColumns(key);
+            List<ForeignKeyDef> successors = child.foreignKeys().stream()
+                    .filter(other ->
+                            table.foreignKey(other.id()) == null && !Collections.disjoint(other.columns(), from))
+                    .toList();
+            if (successors.isEmpty()) {
+                TableDef namesake = after.table(old.name());
+                if (namesake != null
+                        && (namesake.id() != old.id()
+                                || earlier.stream().anyMatch(ordinal -> isReplaced(namesake, old, ordinal)))) {
+                    return true;
+                }
+            } else if (!(after.object(old.id()) instanceof TableDef parent)
+                    || successors.stream()
+                            .noneMatch(other -> other.referencedTableId() == old.id()
+                                    && other.columns().equals(from)
+                                    && parent.referencedColumns(other).equals(sameColumns(parent, old, earlier)))) {
+                return true;
+            }
+        }
+        if (!old.isPartitioned() || !(after.object(old.id()) instanceof TableDef parent)) {
+            return false;
+        }
+        Set<Long> earlierLeaves = leafIds(before, old);
+        Set<Long> leaves = leafIds(after, parent);
+        return !leaves.containsAll(earlierLeaves)
+                && leaves.stream().anyMatch(id -> !earlierLeaves.contains(id) || isWritten.test(id));
+    }
+
+    private static List<Integer> sameColumns(TableDef later, TableDef earlier, List<Integer> ordinals) {
+        return ordinals.stream()
+                .map(ordinal -> later.ordinalOfSameColumn(earlier, ordinal))
+                .toList();
+    }
+
+    /** Returns whether another column has the name of an earlier one. */
+    private static boolean isReplaced(TableDef later, TableDef earlier, int ordinal) {
+        int namesake = later.ordinalOf(earlier, ordinal);
+        return namesake >= 0 && namesake != later.ordinalOfSameColumn(earlier, ordinal);
+    }
+
+    private static Set<Long> leafIds(Catalog catalog, TableDef table) {
+        return catalog.leavesOf(table).stream().map(TableDef::id).collect(Collectors.toSet());
     }
 }

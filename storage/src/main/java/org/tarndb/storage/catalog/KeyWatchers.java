@@ -101,10 +101,9 @@ public final class KeyWatchers {
         for (RestorePoint.Table table : point.tables()) {
             if (table.id() == tableId && point.after().object(tableId) instanceof TableDef later) {
                 boolean keepsColumns = RestorePoint.keepsColumns(earlier, later);
-                List<TableDef> levels = point.after().withAncestors(later);
-                if (!keepsColumns || table.beforeId() != table.afterId() || levels.size() > 1) {
-                    found.kept.add(
-                            new Kept(position, levels.get(levels.size() - 1).id(), table, keepsColumns));
+                long rootId = point.after().rootOf(later).id();
+                if (!keepsColumns || table.beforeId() != table.afterId() || rootId != later.id()) {
+                    found.kept.add(new Kept(position, rootId, table, keepsColumns));
                 }
             }
         }

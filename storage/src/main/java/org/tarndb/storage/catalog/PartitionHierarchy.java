@@ -33,6 +33,12 @@ public sealed interface PartitionHierarchy permits Catalog {
         return Stream.iterate(table, Objects::nonNull, this::parentOf).toList();
     }
 
+    /** Returns the topmost ancestor of a partition, or else the table itself. */
+    default TableDef rootOf(TableDef table) {
+        TableDef parent = parentOf(table);
+        return parent == null ? table : rootOf(parent);
+    }
+
     /** Returns the partitions of a partitioned table of this catalog. */
     default Partitions partitions(TableDef table) {
         Partitions partitions = table.partitions;

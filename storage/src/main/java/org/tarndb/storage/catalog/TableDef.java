@@ -247,6 +247,11 @@ public final class TableDef implements SchemaObject {
         return partitionBound;
     }
 
+    /** See {@link RowSchemas#heapBytes}. */
+    public long columnHeapBytes() {
+        return schemas.heapBytes();
+    }
+
     /** Returns the ID of this partition's copy of a part of its parent, or {@link PartitionBound#NO_PART}. */
     public long inheritedPart(long parentPartId) {
         long id = partitionBound == null ? PartitionBound.NO_PART : partitionBound.partOf(parentPartId);

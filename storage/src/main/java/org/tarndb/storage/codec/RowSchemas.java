@@ -28,6 +28,10 @@ public final class RowSchemas {
 
     private static final int SCHEMA_IDS = 1 << 16;
 
+    private static final long COLUMN_BYTES = 256;
+    private static final long OLD_SCHEMA_BYTES = 256;
+    private static final long OLD_COLUMN_BYTES = 96;
+
     /**
      * A column of the current schema.
      *
@@ -160,6 +164,15 @@ public final class RowSchemas {
 
     public List<OldSchema> oldSchemas() {
         return oldSchemas;
+    }
+
+    /** Estimates the heap size of the columns and of the old schemas with their readers. */
+    public long heapBytes() {
+        long bytes = columns.size() * COLUMN_BYTES;
+        for (OldSchema schema : oldSchemas) {
+            bytes += OLD_SCHEMA_BYTES + schema.columns().size() * OLD_COLUMN_BYTES;
+        }
+        return bytes;
     }
 
     public RowLayout layout() {

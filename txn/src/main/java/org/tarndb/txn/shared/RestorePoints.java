@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.KeyLog;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RestorePoint.Loss;
@@ -86,9 +88,9 @@ public final class RestorePoints {
     }
 
     /**
-     * Selects the tables that a commit creates, drops or writes, or in which it drops a column or changes a type,
-     * together with the other partitions of their root. If it reassigns keys, it also selects the referencing tables, so
-     * that an undo can tell the newer references.
+     * Selects the tables that a commit creates, drops, writes or substitutes for another, or in which it drops a column or changes a type,
+     * together with the other partitions of their root. If a referenced key may pass to another row, it also selects the
+     * referencing table, so that an undo can tell the newer references.
      *
      * @param after the catalog after the commit
      * @param reassigned the tables in which the commit may give the primary key of one row to another
@@ -112,24 +114,35 @@ public final class RestorePoints {
         for (long id : changes.tableIds()) {
             if (before.object(id) instanceof TableDef old
                     && after.object(id) instanceof TableDef table
-                    && !RestorePoint.keepsColumns(old, table)) {
+                    && (!RestorePoint.keepsColumns(old, table) || RestorePoint.isSubstitute(id, before, after))) {
                 affected.add(id);
             }
         }
-        for (long id : reassigned) {
-            if (written.contains(id) && before.object(id) instanceof TableDef table) {
-                before.referencesToRowsOf(table)
-                        .forEach(key -> affected.add(key.table().id()));
+        Set<ForeignKeyReference> references = new HashSet<>();
+        for (long id : changes.tableIds()) {
+            if (before.object(id) instanceof TableDef table) {
+                table.foreignKeys().forEach(key -> references.add(new ForeignKeyReference(table, key)));
+                for (ForeignKeyReference reference : before.referencesToRowsOf(table)) {
+                    references.add(reference);
+                    if (written.contains(id)
+                            && after.object(id) != null
+                            && (reassigned.contains(id)
+                                    || reference.key().referencedIndexId() != ForeignKeyDef.PRIMARY_KEY)) {
+                        affected.add(reference.table().id());
+                    }
+                }
             }
         }
+        references.stream()
+                .filter(reference -> reference.isRetargeted(before, after, written::contains))
+                .forEach(reference -> affected.add(reference.table().id()));
         Set<Long> kept = new TreeSet<>();
         for (Catalog catalog : List.of(before, after)) {
             Set<Long> roots = new HashSet<>();
             for (long id : affected) {
                 if (catalog.object(id) instanceof TableDef table
                         && !table.name().isTemporary()) {
-                    List<TableDef> levels = catalog.withAncestors(table);
-                    TableDef root = levels.get(levels.size() - 1);
+                    TableDef root = catalog.rootOf(table);
                     if (roots.add(root.id())) {
                         catalog.withPartitions(root).forEach(member -> kept.add(member.id()));
                     }
@@ -172,7 +185,9 @@ public final class RestorePoints {
             long count = rowCount(before, kept.id());
             TableWrites writes = changes.writeSet().writesOf(kept.id());
             boolean keepsValues = keepsColumns(before.catalog(), after, kept.id()) && !writes.isTruncated();
-            rows += count;
+            // A table that is kept only for its references does not make a change look smaller.
+            boolean isPartition = after.object(kept.id()) instanceof TableDef table && table.partitionBound() != null;
+            rows += isPartition || kept.beforeId() != kept.afterId() ? count : 0;
             lostRows += keepsValues
                     ? Math.min(count, adoptedRows.getOrDefault(kept.id(), 0L) + writes.maxReplacedRows())
                     : count;
@@ -333,9 +348,7 @@ public final class RestorePoints {
         Map<Long, Long> successorIds = new HashMap<>();
         Catalog newer = version.catalog();
         for (RestorePoint point : newestFirst) {
-            long definitions = OBJECT_BYTES
-                    * (point.after().idsNotSharedWith(newer).size()
-                            + point.before().idsNotSharedWith(point.after()).size());
+            long definitions = definitionBytes(point.after(), newer) + definitionBytes(point.before(), point.after());
             for (KeyLog log : point.keyLogs().values()) {
                 definitions += KEY_CHANGE_BYTES * log.weight();
             }
@@ -351,5 +364,14 @@ public final class RestorePoints {
             sizes.add(new Size(point, bytes, definitions));
         }
         return sizes;
+    }
+
+    /** Estimates the heap size of the definitions that a catalog does not share with a newer one. */
+    private static long definitionBytes(Catalog catalog, Catalog newer) {
+        long bytes = 0;
+        for (long id : catalog.idsNotSharedWith(newer)) {
+            bytes += OBJECT_BYTES + (catalog.object(id) instanceof TableDef table ? table.columnHeapBytes() : 0);
+        }
+        return bytes;
     }
 }

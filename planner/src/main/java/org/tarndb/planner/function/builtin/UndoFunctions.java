@@ -91,7 +91,8 @@ final class UndoFunctions implements FunctionLibrary {
     }
 
     private static Object fail(Arguments a) {
-        TarnException error = new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, a.isNull(0) ? "conflict" : a.text(0));
+        TarnException error = new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, a.isNull(0) ? "conflict" : a.text(0))
+                .withHint("The comment above this statement of the script says how to proceed.");
         throw a.isNull(1) ? error : error.withDetail("The rows include " + String.join(", ", texts(a, 1)) + ".");
     }
 
