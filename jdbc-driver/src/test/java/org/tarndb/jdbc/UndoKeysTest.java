@@ -466,6 +466,10 @@ class UndoKeysTest extends UndoFixture {
             ALTER TABLE p DROP id CASCADE; ALTER TABLE p RENAME code TO id | true
             ALTER TABLE u DROP CONSTRAINT k; UPDATE u SET p = 3 - p; ALTER TABLE u ADD FOREIGN KEY (p) REFERENCES p (code) | true
             ALTER TABLE u DROP CONSTRAINT k, ADD FOREIGN KEY (p) REFERENCES p ON DELETE CASCADE | false
+            ALTER TABLE u DROP CONSTRAINT k, DROP CONSTRAINT u_pkey, ADD FOREIGN KEY (p) REFERENCES p (code) | true
+            ALTER TABLE u DROP CONSTRAINT k, ALTER id TYPE text, ADD FOREIGN KEY (p) REFERENCES p (code) | true
+            ALTER TABLE p ADD UNIQUE (code, id); ALTER TABLE u ADD c int, DROP CONSTRAINT k, \
+                ADD FOREIGN KEY (c, p) REFERENCES p (code, id) | false
             ALTER TABLE u DROP CONSTRAINT k; ALTER TABLE p RENAME TO q | false
             DROP TABLE p CASCADE | false
             """)
@@ -477,16 +481,16 @@ class UndoKeysTest extends UndoFixture {
                 INSERT INTO u VALUES (1, 1)""");
         assertUndo(
                 "M " + migration + " / INSERT INTO u VALUES (8, NULL), (9, 1)",
-                isRetargeted ? "!include (9)." : "(1,1) (8,) (9,1)");
+                isRetargeted ? "!newer references" : "(1,1) (8,) (9,1)");
         if (isRetargeted) {
-            assertUndo("DELETE FROM u WHERE id = 9", "(1,1) (8,)");
+            assertUndo("DELETE FROM u WHERE id = '9'", "(1,1) (8,)");
         }
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             CREATE TABLE p3 PARTITION OF p DEFAULT; INSERT INTO p VALUES (1) / INSERT INTO u VALUES (9, 1) | !include (9).
-            SELECT / INSERT INTO u VALUES (9, 2) | (1,2) (9,2)
+            CREATE TABLE p3 PARTITION OF p DEFAULT / INSERT INTO u VALUES (9, 2) | (1,2) (9,2)
             """)
     void rejectsNewerReferenceToReplacedPartition(String history, String expected) throws SQLException {
         run(writer, """
@@ -505,7 +509,8 @@ class UndoKeysTest extends UndoFixture {
                 / INSERT INTO u VALUES (9, 2) | !include (9).
             M UPDATE p SET id = id + 100 / INSERT INTO u VALUES (9, 2) | !include (9).
             M UPDATE p SET id = id + 100 | (1,1)
-            M UPDATE p SET code = 7 WHERE id = 3 / M INSERT INTO u VALUES (9, 2); COMMENT ON TABLE t IS '' | (1,1) (9,2)
+            M UPDATE p SET id = id - 1 / M ALTER TABLE u RENAME code TO x; ALTER TABLE u ADD code int; UPDATE u SET code = 0 \
+                | !later migration
             """)
     void tellsParentsOfUniqueKeyApartOnlyByPrimaryKey(String history, String expected) throws SQLException {
         run(writer, """
@@ -536,6 +541,13 @@ class UndoKeysTest extends UndoFixture {
             M ALTER TABLE u ATTACH PARTITION s DEFAULT / UPDATE u SET v = 0 WHERE id = 1 | (1,0)
             M ALTER TABLE u RENAME TO x; CREATE TABLE u (LIKE x INCLUDING ALL) PARTITION BY LIST (id); \
                 ALTER TABLE u ATTACH PARTITION x DEFAULT / UPDATE u SET v = 0 | (1,0)
+            M DROP TABLE u; CREATE VIEW u AS TABLE s | (1,10)
+            M DROP TABLE u; CREATE VIEW u AS TABLE s / UPDATE u SET v = 0 | !include (2).
+            M ALTER TABLE u RENAME TO x; CREATE VIEW u AS TABLE x / UPDATE u SET v = 0 | (1,0)
+            ALTER TABLE u RENAME TO x; CREATE VIEW u AS TABLE x / M DROP VIEW u; ALTER TABLE s RENAME TO u \
+                / UPDATE u SET v = 0 | !include (2).
+            ALTER TABLE u RENAME TO x; CREATE VIEW u AS TABLE x / M DROP VIEW u; ALTER TABLE x RENAME TO u \
+                / UPDATE u SET v = 0 | (1,0)
             M INSERT INTO s TABLE u; DELETE FROM u / UPDATE s SET v = 0 WHERE id = 2 | (1,10)
             M INSERT INTO s TABLE u; DELETE FROM u / UPDATE s SET v = 0 | !include (1).
             M INSERT INTO s TABLE u; DROP TABLE u / DELETE FROM s | !include (1).
@@ -548,6 +560,61 @@ class UndoKeysTest extends UndoFixture {
                 INSERT INTO u VALUES (1, 10);
                 INSERT INTO s VALUES (2, 20)""");
         assertUndo(history, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            M ALTER TABLE u DROP v; ALTER TABLE u RENAME w TO v / UPDATE u SET n = 5; INSERT INTO u VALUES (2) | (1,10,11,5) (2,,,)
+            M ALTER TABLE u DROP v; ALTER TABLE u RENAME w TO v / UPDATE u SET v = 0 | !would lose its name
+            M ALTER TABLE u RENAME v TO x; ALTER TABLE u RENAME w TO v / UPDATE u SET x = 0 | (1,0,11,)
+            M ALTER TABLE u RENAME v TO x; ALTER TABLE u RENAME w TO v / INSERT INTO u (id, v) VALUES (2, 0) | !include (2).
+            """)
+    void rejectsWriteToColumnThatHasAnothersName(String history, String expected) throws SQLException {
+        run(writer, "CREATE TABLE u (id int PRIMARY KEY, v int, w bigint, n int); INSERT INTO u VALUES (1, 10, 11)");
+        assertUndo(history, expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE SEQUENCE n START 2; ALTER TABLE u ALTER id SET DEFAULT nextval('n')",
+                "DROP SEQUENCE s; CREATE SEQUENCE s START 2",
+                "ALTER SEQUENCE s RENAME TO x; CREATE SEQUENCE s START 2"
+            })
+    void continuesAfterValuesOfReplacingSequence(String migration) throws SQLException {
+        String insert = "INSERT INTO u (v) VALUES (nextval('s'))";
+        run(writer, "CREATE TABLE u (id serial PRIMARY KEY, v int); CREATE SEQUENCE s; " + insert);
+        assertUndo("M " + migration + " / " + insert + " / " + insert, "(1,1) (2,2) (3,3)");
+        run(writer, insert);
+        assertEquals(List.of("(4,4)"), query("SELECT u::text FROM u WHERE id > 3"));
+        assertEquals(List.of("s", "u_id_seq"), query("SELECT sequencename FROM pg_sequences ORDER BY 1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DROP TABLE u1",
+                "DROP TABLE u2",
+                "DROP TABLE u3",
+                "DROP TABLE u",
+                "ALTER TABLE u DETACH PARTITION u1",
+                "ALTER TABLE u RENAME TO x; CREATE TABLE u (LIKE x INCLUDING ALL) PARTITION BY LIST (id);"
+                        + " ALTER TABLE x DETACH PARTITION u1; ALTER TABLE u ATTACH PARTITION u1 FOR VALUES IN (1)",
+                "ALTER TABLE u RENAME TO x; CREATE TABLE u (LIKE x INCLUDING ALL) PARTITION BY LIST (id);"
+                        + " ALTER TABLE x DETACH PARTITION u1; ALTER TABLE u ATTACH PARTITION u1 FOR VALUES IN (1);"
+                        + " DROP TABLE x"
+            })
+    void restoresPartitionWithInheritedParts(String migration) throws SQLException {
+        run(writer, """
+                CREATE TABLE u (id int PRIMARY KEY, t int REFERENCES t CHECK (t > 0)) PARTITION BY LIST (id);
+                CREATE INDEX ON u (t);
+                CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
+                CREATE TRIGGER g BEFORE UPDATE ON u FOR EACH ROW EXECUTE FUNCTION f();
+                CREATE TABLE u1 PARTITION OF u FOR VALUES IN (1);
+                CREATE TABLE u2 PARTITION OF u DEFAULT PARTITION BY LIST (id);
+                CREATE TABLE u3 PARTITION OF u2 DEFAULT;
+                INSERT INTO u VALUES (1, 1), (2, 2)""");
+        assertUndo("M " + migration, "(1,1) (2,2)");
     }
 
     @Test

@@ -228,7 +228,11 @@ final class Committer {
         RunningMigration migration = transaction.recorded;
         return migration == null
                 ? changes
-                : migration.complete(changes, state.changedKeys().reassignedTables(), state.owner());
+                : migration.complete(
+                        changes,
+                        state.changedKeys().reassignedTables(),
+                        state.changedKeys().renumberedTables(),
+                        state.owner());
     }
 
     /** Throws the error of a preparation unless a registration since a catalog may have caused it. */

@@ -12,6 +12,7 @@ import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.constraint.CheckProofs;
 import org.tarndb.planner.undo.RowChanges.Pair;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Substitutes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -74,12 +75,16 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                     ? value + " IS NOT NULL"
                     : Values.differs(value, type.literal(missing) + Values.cast(type), type);
         }
+        boolean stays = Substitutes.isSubstitute(rows.before, table, ordinal);
         add(
                 table,
                 from,
                 condition,
-                describe(table, column) + " would be dropped, but has been written since",
-                "To discard these values, delete the next statement. To keep the column, also rename it instead of dropping it.");
+                describe(table, column) + " would " + (stays ? "lose its name" : "be dropped")
+                        + ", but has been written since",
+                stays
+                        ? "To leave these values in that column, delete the next statement, and copy them afterward."
+                        : "To discard these values, delete the next statement. To keep the column, also rename it instead of dropping it.");
     }
 
     private static ColumnDef withOwnDefault(ColumnDef column) {

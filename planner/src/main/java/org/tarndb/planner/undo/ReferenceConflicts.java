@@ -9,9 +9,11 @@ import java.util.function.Function;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.undo.RowChanges.Pair;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
 
 /**
  * The {@link Conflicts} that keep an undo from changing what a newer reference means. {@link ParentCheck} does the same
@@ -60,13 +62,21 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
         if (from.isEmpty()) {
             return;
         }
-        if (new ForeignKeyReference(child.before, key)
-                .isRetargeted(
-                        migration().before(),
-                        migration().after(),
-                        id -> migration().point().writtenTableIds().contains(id))) {
-            reject(referenced, "", all(from, pair -> Values.of("t", pair.after()) + " IS NOT NULL") + isKept(from));
+        ForeignKeyReference reference = new ForeignKeyReference(child.before, key);
+        Catalog after = migration().after();
+        String isSet = all(from, pair -> Values.of("t", pair.after()) + " IS NOT NULL");
+        if (reference.isRetargeted(migration().before(), after)) {
+            reject(referenced, "", isSet + isKept(from));
             return;
+        }
+        for (TableDef leaf : reference.replacingPartitions(
+                migration().before(), after, migration().point()::hasWritten)) {
+            RowChanges parent =
+                    new RowChanges(referenced, after.requireTable(referenced.id()), migration(), Cancellation.never());
+            List<Pair> to = pairs(parent, referenced.referencedColumns(key));
+            if (!to.isEmpty()) {
+                reject(leaf, join(leaf, from, to), isSet + isKept(from));
+            }
         }
         boolean mayHaveMoved = RowChanges.areUnpaired(leaves);
         for (RowChanges leaf : leaves) {
@@ -78,13 +88,17 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
             if (!to.isEmpty() && (mayHaveMoved || (mayReassign && leaf.needsWrites()))) {
                 reject(
                         leaf.after,
-                        " JOIN " + DdlGenerator.name(leaf.after) + " p ON "
-                                + all(Lists.range(to.size()), i -> matches(from.get(i), to.get(i))) + "\n    JOIN "
+                        join(leaf.after, from, to) + "\n    JOIN "
                                 + migration().afterItem(leaf.after.id()) + " ON "
                                 + sameKey("p", leaf.after, "a", leaf.after),
                         isReassigned(leaf, to, mayHaveMoved) + isKept(from));
             }
         }
+    }
+
+    private static String join(TableDef parent, List<Pair> from, List<Pair> to) {
+        return " JOIN " + DdlGenerator.name(parent) + " p ON "
+                + all(Lists.range(to.size()), i -> matches(from.get(i), to.get(i)));
     }
 
     private void reject(TableDef parent, String joins, String condition) {
@@ -128,8 +142,11 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
                         ? ""
                         : "\n    AND "
                                 + notExists(
-                                        migrated + " JOIN " + migration().beforeItem(id) + " ON "
-                                                + sameKey("a", child.after, "b", child.before),
+                                        child.hasSameKey()
+                                                ? migrated + " JOIN "
+                                                        + migration().beforeItem(id) + " ON "
+                                                        + sameKey("a", child.after, "b", child.before)
+                                                : migrated,
                                         child.isVersion("a", child.after) + " AND "
                                                 + all(columns, pair -> isUnwritten("t", pair))))
                 + (child.hasInserted ? "\n    AND " + notExists(migrated, Conflicts.isUnwritten(child)) : "");

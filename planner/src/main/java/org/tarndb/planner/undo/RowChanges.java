@@ -76,7 +76,7 @@ final class RowChanges {
     }
 
     /** Returns whether both versions have the same key columns with the same encoding. */
-    private boolean hasSameKey() {
+    boolean hasSameKey() {
         return Lists.map(before.primaryKey(), before::columnNumber)
                         .equals(Lists.map(after.primaryKey(), after::columnNumber))
                 && Lists.allMatch(Lists.range(before.primaryKey().size()), part -> {

@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowSecurity;
+import org.tarndb.storage.catalog.Substitutes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.type.SqlType;
@@ -112,9 +113,10 @@ final class TableUndo {
         return drops.converts(ObjectAddress.column(after, pair.afterOrdinal()));
     }
 
-    /** Returns whether a column that the undo drops may have values that were written since. */
+    /** Returns whether the undo drops a column, or gives its name back to another, and so hides later writes to it. */
     private boolean losesValues(int ordinal) {
-        return drops.contains(ObjectAddress.column(after, ordinal))
+        return (drops.contains(ObjectAddress.column(after, ordinal))
+                        || Substitutes.isSubstitute(before, after, ordinal))
                 && !after.columns().get(ordinal).isGenerated();
     }
 

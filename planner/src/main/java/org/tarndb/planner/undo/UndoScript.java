@@ -31,10 +31,10 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
-import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
+import org.tarndb.storage.catalog.Substitutes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -123,8 +123,7 @@ public final class UndoScript {
     private static UndoScript authorized(
             UndoneMigration migration, Authorizer user, SessionCatalog session, Cancellation cancellation) {
         UndoScript undo = new UndoScript(migration, user, session);
-        // Before any row is read
-        migration.point().affectedTableIds().forEach(id -> migration.requireReader(id, user));
+        migration.point().tableIds().forEach(id -> migration.requireReader(id, user)); // Before any row is read
         undo.plan(cancellation);
         undo.requirePrivileges();
         return undo;
@@ -142,9 +141,9 @@ public final class UndoScript {
         List<Definition> earlier = DdlScript.definitions(earlierDdl, isInBoth);
         List<Definition> later = Lists.filter(
                 DdlScript.definitions(renamedDdl, isInBoth), definition -> after.contains(definition.subject()));
-        Set<String> earlierKeys = new HashSet<>(Lists.map(earlier, UndoScript::keyOf));
+        Set<String> earlierKeys = new HashSet<>(Lists.map(earlier, definition -> keyOf(before, definition)));
         later.forEach(definition -> dumped.add(definition.subject()));
-        surplus.addAll(Lists.filter(later, definition -> !earlierKeys.contains(keyOf(definition))));
+        surplus.addAll(Lists.filter(later, definition -> !earlierKeys.contains(keyOf(after, definition))));
         for (Definition definition : surplus) { // Tables come first, because they take their sequences with them.
             if (definition.subject().kind() == ObjectKind.TABLE
                     && !before.contains(definition.subject())
@@ -168,8 +167,10 @@ public final class UndoScript {
         Set<String> kept = new HashSet<>();
         later.stream()
                 .filter(definition -> !drops.contains(definition.subject()))
-                .forEach(definition -> kept.add(keyOf(definition)));
-        earlier.stream().filter(definition -> !kept.contains(keyOf(definition))).forEach(missing::add);
+                .forEach(definition -> kept.add(keyOf(after, definition)));
+        earlier.stream()
+                .filter(definition -> !kept.contains(keyOf(before, definition)))
+                .forEach(missing::add);
         affected.addAll(drops.objectIds());
         Stream.concat(surplus.stream(), missing.stream())
                 .forEach(definition -> affected.add(definition.subject().id()));
@@ -181,8 +182,10 @@ public final class UndoScript {
     }
 
     /** Returns a key that is equal for equal statements about the same object. Its parts may have been created again. */
-    private static String keyOf(Definition definition) {
-        return definition.subject().id() + " " + definition.sql();
+    private static String keyOf(Catalog catalog, Definition definition) {
+        long id = definition.subject().id();
+        TableDef parent = definition.kind() == Kind.ATTACH ? catalog.parentOf(catalog.object(id)) : null;
+        return id + " " + (parent == null ? "" : parent.id()) + definition.sql();
     }
 
     private boolean isPartitionOfNewTable(ObjectAddress table) {
@@ -303,17 +306,12 @@ public final class UndoScript {
 
     /** Adds the checks for the identity of rows. */
     private void addKeyChecks(Conflicts conflicts) {
-        boolean hasRemovedRows = before.tables().stream()
-                .anyMatch(table -> tables.containsKey(table.id())
-                        ? tables.get(table.id()).rows.hasDeleted
-                        : table.kind() == ObjectKind.TABLE && after.object(table.id()) == null);
+        Substitutes.tableIds(before, after).stream()
+                .filter(tables::containsKey)
+                .forEach(id -> conflicts.ofKeys(after.requireTable(id), KeyCheck.Scope.SUBSTITUTE));
+        boolean hasRemovedRows = before.tables().stream().anyMatch(this::hasLostRows);
         for (TableDef table : Lists.filter(List.copyOf(after.tables()), root -> after.parentOf(root) == null)) {
-            List<Long> ids = Lists.map(after.withPartitions(table), TableDef::id);
-            boolean hasLostTable = Stream.of(before.table(table.id()), before.table(table.name()))
-                    .filter(Objects::nonNull)
-                    .flatMap(earlier -> before.withPartitions(earlier).stream())
-                    .anyMatch(earlier -> !ids.contains(earlier.id()));
-            RowChanges.keyChecks(leavesOf(table, after), hasRemovedRows || hasLostTable)
+            RowChanges.keyChecks(leavesOf(table, after), hasRemovedRows)
                     .forEach(scope -> conflicts.ofKeys(table, scope));
         }
         for (TableDef table : before.tables()) {
@@ -326,9 +324,6 @@ public final class UndoScript {
             }
         }
         for (TableUndo table : tables.values()) {
-            if (!table.rows.after.isPartitioned() && RestorePoint.isSubstitute(table.rows.after.id(), before, after)) {
-                conflicts.ofKeys(table.rows.after, KeyCheck.Scope.SUBSTITUTE);
-            }
             for (ForeignKeyDef key :
                     table.rows.before.isPartitioned() ? List.<ForeignKeyDef>of() : table.rows.before.foreignKeys()) {
                 ReferenceConflicts references = new ReferenceConflicts(conflicts, table.rows, key);
@@ -336,6 +331,23 @@ public final class UndoScript {
                 references.ofReassignedKeys(leavesOf(before.requireTable(key.referencedTableId()), before));
             }
         }
+    }
+
+    /** Returns whether the migration has deleted rows of a table, or has dropped, detached or replaced it. */
+    private boolean hasLostRows(TableDef old) {
+        TableUndo kept = tables.get(old.id());
+        if (kept == null) {
+            StoredRows rows = old.kind() == ObjectKind.TABLE ? migration.rows(old.id(), false) : null;
+            return after.object(old.id()) == null
+                    && rows != null
+                    && !rows.data().rows().isEmpty();
+        }
+        TableDef namesake = after.table(old.name());
+        TableDef parent = before.parentOf(old);
+        TableDef laterParent = after.parentOf(kept.rows.after);
+        return kept.rows.hasDeleted
+                || (namesake != null && namesake.id() != old.id())
+                || (parent != null && (laterParent == null || laterParent.id() != parent.id()));
     }
 
     /** Returns the changes to a table, or to those of its partitions that the migration has kept. */
@@ -465,9 +477,26 @@ public final class UndoScript {
                     ? followsParent(address.id())
                     : !address.kind().isPart() && !dumped.contains(address);
             if (selected.test(address) && !isImplied) {
-                script.add(drops.statement(address, laterDdl));
+                if (after.object(address.id()) instanceof SequenceDef sequence
+                        && sequence.owner() == null
+                        && before.object(sequence.name()) instanceof SequenceDef old) {
+                    replaceSequence(sequence, old);
+                } else {
+                    script.add(drops.statement(address, laterDdl));
+                }
             }
         }
+    }
+
+    /** Drops a sequence last, after the earlier one with its name has moved past the values that it has issued. */
+    private void replaceSequence(SequenceDef sequence, SequenceDef old) {
+        String name = "tarn_undo_" + sequence.id();
+        String restored = DdlGenerator.name(old);
+        script.alter(sequence, "RENAME TO " + quote(name));
+        lastStatements.add("SELECT setval(" + quoteLiteral(restored) + ", n.last_value) FROM "
+                + DdlGenerator.sibling(sequence, name) + " n, " + restored + " o WHERE n.is_called AND n.last_value "
+                + (old.options().increment() > 0 ? ">=" : "<=") + " o.last_value;\nDROP SEQUENCE "
+                + DdlGenerator.sibling(sequence, name));
     }
 
     /** Frees the names of the types that are dropped last, and returns the statements that drop them. */
@@ -587,16 +616,25 @@ public final class UndoScript {
                 if (subject.kind().isRoutine()) {
                     script.add(definition.sql().replaceFirst("CREATE ", "CREATE OR REPLACE "));
                 }
-            } else if (definition.kind() == Kind.COMMENT
-                    || !exists
-                    || !followsParent(subject.id())
-                    || before.inheritedFrom(subject) == null) {
+            } else if (definition.kind() == Kind.COMMENT || !comesWithParent(subject)) {
                 script.add(definition.sql());
                 if (definition.kind() == Kind.CREATE && object instanceof SequenceDef sequence) {
                     setPosition(sequence);
                 }
             }
         }
+    }
+
+    /** Returns whether a partition gets a part without a statement of its own. */
+    private boolean comesWithParent(ObjectAddress part) {
+        ObjectAddress source = before.inheritedFrom(part);
+        if (source == null || (isKept(part.id()) && followsParent(part.id()))) {
+            return source != null;
+        }
+        // A dump attaches a partition before it adds the foreign keys.
+        return before.requireTable(part.id()).foreignKey(part.part()) != null
+                && part.kind() == ObjectKind.CONSTRAINT
+                && ((after.contains(source) && !drops.contains(source)) || comesWithParent(source));
     }
 
     private void setPosition(SequenceDef sequence) {
@@ -630,6 +668,10 @@ public final class UndoScript {
                 lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ") FROM " + name
                         + " WHERE last_value " + (ascends ? "<= " : ">= ") + position.value());
             }
+            ObjectAddress column = old.owner();
+            if (column != null && after.contains(column) && drops.contains(column.as(ObjectKind.DEFAULT))) {
+                movePastColumn(old, column);
+            }
             return;
         }
         if (old.isIdentityIn(before)) {
@@ -642,11 +684,17 @@ public final class UndoScript {
                 && (position.called()
                         || drops.hasNewSequence(
                                 after.requireTable(owner.id()), Objects.requireNonNull(after.nameOf(owner))))) {
-            String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(owner))) + ")";
-            lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM "
-                    + DdlGenerator.name(before.containerOf(owner)) + " HAVING " + last + (ascends ? " >= " : " <= ")
-                    + position.value());
+            movePastColumn(old, owner);
         }
+    }
+
+    private void movePastColumn(SequenceDef sequence, ObjectAddress column) {
+        String name = DdlGenerator.name(sequence);
+        boolean ascends = sequence.options().increment() > 0;
+        String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(column))) + ")";
+        lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM "
+                + DdlGenerator.name(before.containerOf(column)) + " HAVING " + last + (ascends ? " >= " : " <= ")
+                + "(SELECT last_value FROM " + name + ")");
     }
 
     /** Restores the owner and the privileges of the objects that are new, or in which they differ. */

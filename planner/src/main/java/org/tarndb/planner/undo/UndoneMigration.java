@@ -297,7 +297,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 List<Long> known = Lists.map(after().withPartitions(table), TableDef::id);
                 requireKnown(table, Lists.allMatch(current.withPartitions(now), part -> known.contains(part.id())));
             }
-            if (now != null && point.affectedTableIds().contains(table.id())) { // A newer foreign key could cascade.
+            if (now != null && point.tableIds().contains(table.id())) { // A newer foreign key could cascade.
                 Function<ForeignKeyReference, String> name =
                         key -> key.table().id() + " " + key.key().name();
                 List<String> known = Lists.map(after().referencesToRowsOf(table), name);
@@ -326,7 +326,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
     private void requireNoLaterWrites(List<MigrationEntry> entries, Catalog current) {
         Deque<RestorePoint> inEffect = new ArrayDeque<>();
         for (RestorePoint other : current.restorePoints()) {
-            List<Long> shared = Lists.filter(other.affectedTableIds(), this::affects);
+            List<Long> shared = Lists.filter(other.tableIds(), this::affects);
             if (other.csn() <= point.csn()) {
                 continue;
             }
@@ -342,8 +342,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                                     || current.requireTable(id).hasPrimaryKey())
                     && (!shared.isEmpty()
                             || Lists.allMatch(
-                                    Lists.filter(last.affectedTableIds(), this::affects),
-                                    id -> current.table(id) != null))) {
+                                    Lists.filter(last.tableIds(), this::affects), id -> current.table(id) != null))) {
                 inEffect.pop();
             } else if (!shared.isEmpty() && !isWithoutRows(current, undoneId)) {
                 inEffect.push(other);
@@ -378,7 +377,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
 
     private boolean affects(long tableId) {
         return !isToolHistory(tableId)
-                && (point.affectedTableIds().contains(tableId)
+                && (point.tableIds().contains(tableId)
                         || !Objects.equals(before().table(tableId), after().table(tableId)));
     }
 
@@ -387,7 +386,7 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
         return current.restorePoints().stream()
                 .anyMatch(other -> other.migrationId() == id
                         && other.csn() > point.csn()
-                        && Lists.noneMatch(other.affectedTableIds(), this::affects));
+                        && Lists.noneMatch(other.tableIds(), this::affects));
     }
 
     /** Returns the ID of the migration that a migration has undone, or 0. */

@@ -3,7 +3,7 @@ package org.tarndb.storage.catalog;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /** A foreign key together with the referencing table that declares it. */
@@ -15,46 +15,54 @@ public record ForeignKeyReference(TableDef table, ForeignKeyDef key) {
     }
 
     /**
-     * Returns whether the referencing columns may denote the rows of another table, partition or column after a
-     * migration. If no foreign key has replaced a dropped one, their target is whatever has the earlier names.
+     * Returns whether the referencing columns may denote the rows of another table or column after a migration. If no
+     * foreign key has replaced a dropped one, their target is whatever has the earlier names.
      *
      * @param before the catalog that has this foreign key
-     * @param isWritten selects the IDs of the tables whose rows the migration has written
      */
-    public boolean isRetargeted(Catalog before, Catalog after, Predicate<Long> isWritten) {
-        if (!(after.object(table.id()) instanceof TableDef child)) {
+    public boolean isRetargeted(Catalog before, Catalog after) {
+        if (existsIn(after) || !(after.object(table.id()) instanceof TableDef child)) {
             return false;
         }
         TableDef old = before.requireTable(key.referencedTableId());
-        if (!existsIn(after)) {
-            List<Integer> from = sameColumns(child, table, key.columns());
-            List<Integer> earlier = old.referencedColumns(key);
-            List<ForeignKeyDef> successors = child.foreignKeys().stream()
-                    .filter(other ->
-                            table.foreignKey(other.id()) == null && !Collections.disjoint(other.columns(), from))
-                    .toList();
-            if (successors.isEmpty()) {
-                TableDef namesake = after.table(old.name());
-                if (namesake != null
-                        && (namesake.id() != old.id()
-                                || earlier.stream().anyMatch(ordinal -> isReplaced(namesake, old, ordinal)))) {
-                    return true;
-                }
-            } else if (!(after.object(old.id()) instanceof TableDef parent)
-                    || successors.stream()
-                            .noneMatch(other -> other.referencedTableId() == old.id()
-                                    && other.columns().equals(from)
-                                    && parent.referencedColumns(other).equals(sameColumns(parent, old, earlier)))) {
-                return true;
-            }
+        List<Integer> earlier = old.referencedColumns(key);
+        List<Integer> from = sameColumns(child, table, key.columns());
+        List<ForeignKeyDef> successors = child.foreignKeys().stream()
+                .filter(other -> table.foreignKey(other.id()) == null && !Collections.disjoint(other.columns(), from))
+                .toList();
+        if (successors.isEmpty()) {
+            TableDef namesake = after.table(old.name());
+            return namesake != null
+                    && (namesake.id() != old.id()
+                            || earlier.stream().anyMatch(ordinal -> isReplaced(namesake, old, ordinal)));
         }
+        return !(after.object(old.id()) instanceof TableDef parent)
+                || successors.stream()
+                        .noneMatch(other -> other.referencedTableId() == old.id()
+                                && other.columns().containsAll(from)
+                                && from.stream()
+                                        .map(ordinal -> parent.referencedColumns(other)
+                                                .get(other.columns().indexOf(ordinal)))
+                                        .toList()
+                                        .equals(sameColumns(parent, old, earlier)));
+    }
+
+    /**
+     * Returns the partitions of the referenced table that may have got the keys of one that a migration has removed.
+     *
+     * @param isWritten selects the IDs of the tables whose rows the migration has written
+     */
+    public List<TableDef> replacingPartitions(Catalog before, Catalog after, LongPredicate isWritten) {
+        TableDef old = before.requireTable(key.referencedTableId());
         if (!old.isPartitioned() || !(after.object(old.id()) instanceof TableDef parent)) {
-            return false;
+            return List.of();
         }
-        Set<Long> earlierLeaves = leafIds(before, old);
-        Set<Long> leaves = leafIds(after, parent);
-        return !leaves.containsAll(earlierLeaves)
-                && leaves.stream().anyMatch(id -> !earlierLeaves.contains(id) || isWritten.test(id));
+        Set<Long> earlier = leafIds(before, old);
+        return leafIds(after, parent).containsAll(earlier)
+                ? List.of()
+                : after.leavesOf(parent).stream()
+                        .filter(leaf -> !earlier.contains(leaf.id()) || isWritten.test(leaf.id()))
+                        .toList();
     }
 
     private static List<Integer> sameColumns(TableDef later, TableDef earlier, List<Integer> ordinals) {

@@ -113,24 +113,9 @@ public record RestorePoint(
         return tables.stream().map(Table::id).toList();
     }
 
-    /** Returns the IDs of the tables whose rows the migration has written. */
-    public List<Long> writtenTableIds() {
-        return tables.stream()
-                .filter(table -> table.beforeId != table.afterId)
-                .map(Table::id)
-                .toList();
-    }
-
-    /** Returns the {@link #tableIds}, except those that are kept only for their references. */
-    public List<Long> affectedTableIds() {
-        return tables.stream()
-                .filter(table -> table.beforeId != table.afterId
-                        || !(before.object(table.id) instanceof TableDef old
-                                && old.partitionBound() == null
-                                && !old.isPartitioned()
-                                && old.equals(after.object(table.id))))
-                .map(Table::id)
-                .toList();
+    /** Returns whether the migration has written the rows of a table. */
+    public boolean hasWritten(long tableId) {
+        return tables.stream().anyMatch(table -> table.id == tableId && table.beforeId != table.afterId);
     }
 
     /** Returns the IDs of the tables in which a key may denote different rows before and after the migration. */
@@ -155,20 +140,6 @@ public record RestorePoint(
             }
         }
         return List.copyOf(parents);
-    }
-
-    /**
-     * Returns whether a migration has put an existing table in another's place, by giving it that table's name or by
-     * attaching it. An undo takes its rows out of the application's sight.
-     */
-    public static boolean isSubstitute(long tableId, Catalog before, Catalog after) {
-        if (!(before.object(tableId) instanceof TableDef old && after.object(tableId) instanceof TableDef table)) {
-            return false;
-        }
-        List<Long> levels = before.withAncestors(old).stream().map(TableDef::id).toList();
-        return after.withAncestors(table).stream()
-                .flatMap(level -> Stream.of(before.table(level.id()), before.table(level.name())))
-                .anyMatch(earlier -> earlier != null && !levels.contains(earlier.id()));
     }
 
     /** Returns whether a later definition of a table has the stored values of all its columns. */

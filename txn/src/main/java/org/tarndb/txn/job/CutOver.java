@@ -110,6 +110,7 @@ final class CutOver extends LockOwner implements AutoCloseable {
                         .complete(
                                 new Changes(own, WriteSet.EMPTY, Map.of()),
                                 reassigns ? Set.of(tableId) : Set.of(),
+                                Set.of(),
                                 this)
                         .catalogChanges();
         StepOutcome outcome = CatalogCommit.prepareIf(context.pipeline, tip -> {

@@ -17,6 +17,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
@@ -26,6 +28,7 @@ import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.KeyLog;
 import org.tarndb.storage.catalog.RestorePoint;
 import org.tarndb.storage.catalog.RestorePoint.Loss;
+import org.tarndb.storage.catalog.Substitutes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -88,16 +91,22 @@ public final class RestorePoints {
     }
 
     /**
-     * Selects the tables that a commit creates, drops, writes or substitutes for another, or in which it drops a column or changes a type,
+     * Selects the tables that a commit creates, drops, writes or substitutes for another, or in which it drops, retypes or replaces a column,
      * together with the other partitions of their root. If a referenced key may pass to another row, it also selects the
      * referencing table, so that an undo can tell the newer references.
      *
      * @param after the catalog after the commit
      * @param reassigned the tables in which the commit may give the primary key of one row to another
+     * @param renumbered the tables in which a row may have got another primary key
      * @param ids the source of IDs for the shadow tables
      */
     static List<RestorePoint.Table> tablesOf(
-            Changes changes, Catalog before, Catalog after, Set<Long> reassigned, LongSupplier ids) {
+            Changes changes,
+            Catalog before,
+            Catalog after,
+            Set<Long> reassigned,
+            Set<Long> renumbered,
+            LongSupplier ids) {
         Set<Long> written = new HashSet<>();
         for (int i = 0; i < changes.writeSet().tableCount(); i++) {
             written.add(changes.writeSet().tableId(i));
@@ -111,31 +120,31 @@ public final class RestorePoints {
             }
         }
         Set<Long> affected = new HashSet<>(written);
+        affected.addAll(Substitutes.tableIds(before, after));
         for (long id : changes.tableIds()) {
             if (before.object(id) instanceof TableDef old
                     && after.object(id) instanceof TableDef table
-                    && (!RestorePoint.keepsColumns(old, table) || RestorePoint.isSubstitute(id, before, after))) {
+                    && (!RestorePoint.keepsColumns(old, table)
+                            || IntStream.range(0, table.columns().size())
+                                    .anyMatch(i -> Substitutes.isSubstitute(old, table, i)))) {
                 affected.add(id);
             }
         }
-        Set<ForeignKeyReference> references = new HashSet<>();
-        for (long id : changes.tableIds()) {
-            if (before.object(id) instanceof TableDef table) {
-                table.foreignKeys().forEach(key -> references.add(new ForeignKeyReference(table, key)));
-                for (ForeignKeyReference reference : before.referencesToRowsOf(table)) {
-                    references.add(reference);
-                    if (written.contains(id)
-                            && after.object(id) != null
-                            && (reassigned.contains(id)
-                                    || reference.key().referencedIndexId() != ForeignKeyDef.PRIMARY_KEY)) {
-                        affected.add(reference.table().id());
-                    }
-                }
+        for (long id : written) {
+            if ((reassigned.contains(id) || renumbered.contains(id)) && before.object(id) instanceof TableDef table) {
+                before.referencesToRowsOf(table).stream()
+                        .filter(key ->
+                                reassigned.contains(id) || key.key().referencedIndexId() != ForeignKeyDef.PRIMARY_KEY)
+                        .forEach(key -> affected.add(key.table().id()));
             }
         }
-        references.stream()
-                .filter(reference -> reference.isRetargeted(before, after, written::contains))
-                .forEach(reference -> affected.add(reference.table().id()));
+        for (ForeignKeyReference key : keysOfAlteredTables(changes, before)) {
+            if (key.isRetargeted(before, after)
+                    || !key.replacingPartitions(before, after, written::contains)
+                            .isEmpty()) {
+                affected.add(key.table().id());
+            }
+        }
         Set<Long> kept = new TreeSet<>();
         for (Catalog catalog : List.of(before, after)) {
             Set<Long> roots = new HashSet<>();
@@ -162,6 +171,20 @@ public final class RestorePoints {
         return tables;
     }
 
+    /** Returns the foreign keys from and to the altered tables and their ancestors, without the copies in partitions. */
+    private static List<ForeignKeyReference> keysOfAlteredTables(Changes changes, Catalog before) {
+        return changes.catalogChanges().stream()
+                .flatMap(change -> before.object(change.tableId()) instanceof TableDef table
+                        ? before.withAncestors(table).stream()
+                        : Stream.empty())
+                .distinct()
+                .flatMap(table -> Stream.concat(
+                        table.foreignKeys().stream().map(key -> new ForeignKeyReference(table, key)),
+                        before.referencesTo(table.id()).stream()))
+                .filter(key -> key.table().parentPart(key.key().id()) == null)
+                .toList();
+    }
+
     /** Classifies a commit, given the version before it, the catalog after it, and the result of {@link #tablesOf}. */
     static Loss lossOf(Changes changes, DatabaseVersion before, Catalog after, List<RestorePoint.Table> tables) {
         Map<Long, Long> adoptedRows = new HashMap<>();
@@ -185,9 +208,7 @@ public final class RestorePoints {
             long count = rowCount(before, kept.id());
             TableWrites writes = changes.writeSet().writesOf(kept.id());
             boolean keepsValues = keepsColumns(before.catalog(), after, kept.id()) && !writes.isTruncated();
-            // A table that is kept only for its references does not make a change look smaller.
-            boolean isPartition = after.object(kept.id()) instanceof TableDef table && table.partitionBound() != null;
-            rows += isPartition || kept.beforeId() != kept.afterId() ? count : 0;
+            rows += count;
             lostRows += keepsValues
                     ? Math.min(count, adoptedRows.getOrDefault(kept.id(), 0L) + writes.maxReplacedRows())
                     : count;

@@ -74,9 +74,10 @@ public final class RunningMigration {
      * The commit requires a pin.
      *
      * @param reassigned the tables in which it may give the primary key of one row to another
+     * @param renumbered those in which it may give a row another primary key
      * @param holder the owner of the migration's locks, or null
      */
-    public Changes complete(Changes changes, Set<Long> reassigned, @Nullable LockOwner holder) {
+    public Changes complete(Changes changes, Set<Long> reassigned, Set<Long> renumbered, @Nullable LockOwner holder) {
         if (holder != null) {
             measureWaits(holder);
         }
@@ -88,7 +89,8 @@ public final class RunningMigration {
         before.restorePoints().stream()
                 .filter(point -> point.migrationId() == entry.undoneId())
                 .forEach(point -> all.addAll(point.reassignedTableIds()));
-        List<RestorePoint.Table> tables = RestorePoints.tablesOf(changes, before, after, all, context::nextObjectId);
+        List<RestorePoint.Table> tables =
+                RestorePoints.tablesOf(changes, before, after, all, renumbered, context::nextObjectId);
         // The refresh of a materialized view loses nothing that its query could not compute.
         boolean isEmpty = changes.catalogChanges().isEmpty()
                 && tables.stream()

@@ -2,6 +2,7 @@ package org.tarndb.txn.statement;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,6 +105,9 @@ public final class ChangedKeys {
     /** The position of the first {@link #onReassigned} for each table ID. */
     private final Map<Long, Integer> reassigned = new HashMap<>();
 
+    /** The IDs of the tables in which a row has got another primary key, even if that has been rolled back. */
+    private final Set<Long> renumbered = new HashSet<>();
+
     /** Derived from the rows. */
     private final Map<LogId, Own> owned = new HashMap<>();
 
@@ -175,6 +179,15 @@ public final class ChangedKeys {
     /** Returns the IDs of those tables, for the transaction's own restore point. */
     public Set<Long> reassignedTables() {
         return reassigned.keySet();
+    }
+
+    public Set<Long> renumberedTables() {
+        return renumbered;
+    }
+
+    /** Reports that a row is getting another primary key. */
+    public void onRenumbered(TableDef table) {
+        renumbered.add(table.id());
     }
 
     /** Reports that any row of a table may get another primary key. */

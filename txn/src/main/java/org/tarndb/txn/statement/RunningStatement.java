@@ -550,6 +550,9 @@ public final class RunningStatement {
             String origin = from == null ? "" : ChangedKeys.keyOf(source, from);
             transaction.changedKeys().onTaken(tip, table, key, origin, isOfStage);
         }
+        if (from != null && !table.indexes().isEmpty()) {
+            transaction.changedKeys().onRenumbered(table);
+        }
         // Stages and truncations remove committed rows without a deletion in the write set.
         TableVersion committed = tip.table(table.id());
         if (committed != null
