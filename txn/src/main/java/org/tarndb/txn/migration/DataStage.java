@@ -133,7 +133,7 @@ final class DataStage extends Stage {
 
     @Override
     boolean insertsRows() {
-        return inserts;
+        return inserts && !target.isPartitioned(); // Otherwise a PartitionStage inserts them.
     }
 
     @Override
