@@ -470,6 +470,8 @@ class UndoKeysTest extends UndoFixture {
             ALTER TABLE u DROP CONSTRAINT k, ALTER id TYPE text, ADD FOREIGN KEY (p) REFERENCES p (code) | true
             ALTER TABLE p ADD UNIQUE (code, id); ALTER TABLE u ADD c int, DROP CONSTRAINT k, \
                 ADD FOREIGN KEY (c, p) REFERENCES p (code, id) | false
+            ALTER TABLE u DROP CONSTRAINT k; UPDATE u SET p = 3 - p | true
+            ALTER TABLE u DROP CONSTRAINT k; UPDATE u SET p = 3 - p; ALTER TABLE u ADD FOREIGN KEY (p) REFERENCES p | false
             ALTER TABLE u DROP CONSTRAINT k; ALTER TABLE p RENAME TO q | false
             DROP TABLE p CASCADE | false
             """)
@@ -588,6 +590,21 @@ class UndoKeysTest extends UndoFixture {
         run(writer, insert);
         assertEquals(List.of("(4,4)"), query("SELECT u::text FROM u WHERE id > 3"));
         assertEquals(List.of("s", "u_id_seq"), query("SELECT sequencename FROM pg_sequences ORDER BY 1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ALTER id TYPE bigint", "ALTER n TYPE bigint", "ALTER n SET DEFAULT 0", "ALTER s SET DEFAULT ''"
+            })
+    void staysOnlineIfNoOtherSequenceHasFilledColumn(String change) throws SQLException {
+        run(writer, """
+                CREATE TABLE u (id serial PRIMARY KEY, n serial, s text);
+                CREATE SEQUENCE q OWNED BY u.s;
+                ALTER TABLE u ALTER s SET DEFAULT 'no. ' || nextval('q');
+                INSERT INTO u DEFAULT VALUES""");
+        migrate("ALTER TABLE u " + change);
+        undo("INSERT INTO u VALUES (7, 7, 'x')");
+        assertEquals(List.of("1", "7"), query("SELECT n FROM u ORDER BY id"));
     }
 
     @ParameterizedTest

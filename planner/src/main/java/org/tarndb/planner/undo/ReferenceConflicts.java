@@ -65,7 +65,7 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
         ForeignKeyReference reference = new ForeignKeyReference(child.before, key);
         Catalog after = migration().after();
         String isSet = all(from, pair -> Values.of("t", pair.after()) + " IS NOT NULL");
-        if (reference.isRetargeted(migration().before(), after)) {
+        if (reference.isRetargeted(migration().before(), after, Lists.anyMatch(from, child.changed::contains))) {
             reject(referenced, "", isSet + isKept(from));
             return;
         }

@@ -33,7 +33,6 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.Substitutes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -42,7 +41,6 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.SequencePosition;
 
 /**
  * The script that reverses a migration. It compares the dumps before and after the migration, drops what only the later
@@ -60,6 +58,7 @@ public final class UndoScript {
     private final Drops drops;
     private final Script script = new Script();
     private final RowMerge merge;
+    private final SequenceUndo sequences;
 
     /** The tables that exist before and after the migration, by ID. */
     private final Map<Long, TableUndo> tables = new LinkedHashMap<>();
@@ -74,8 +73,6 @@ public final class UndoScript {
 
     /** The IDs of the tables whose columns and rows have been restored. */
     private final Set<Long> restored = new HashSet<>();
-    /** The statements that make writers wait. */
-    private final List<String> lastStatements = new ArrayList<>();
 
     private UndoScript(UndoneMigration migration, Authorizer user, SessionCatalog session) {
         this.migration = migration;
@@ -88,6 +85,7 @@ public final class UndoScript {
         this.renames = new Renames(before, after, session);
         this.drops = new Drops(
                 after, address -> !before.contains(address), id -> before.object(id) != null && !followsParent(id));
+        this.sequences = new SequenceUndo(migration, script, drops);
         this.merge = new RowMerge(
                 migration,
                 script,
@@ -298,8 +296,7 @@ public final class UndoScript {
         if (isCurrent) {
             script.add("Fails unless the definitions have their earlier form.", "SELECT tarn_undo_verify(" + id + ")");
         }
-        lastStatements.forEach(
-                sql -> script.add("Moves the sequence past the values in use. Writers wait until the commit.", sql));
+        sequences.addLastStatements();
         script.add("COMMIT");
         return script.toString();
     }
@@ -480,23 +477,12 @@ public final class UndoScript {
                 if (after.object(address.id()) instanceof SequenceDef sequence
                         && sequence.owner() == null
                         && before.object(sequence.name()) instanceof SequenceDef old) {
-                    replaceSequence(sequence, old);
+                    sequences.dropReplacement(sequence, old);
                 } else {
                     script.add(drops.statement(address, laterDdl));
                 }
             }
         }
-    }
-
-    /** Drops a sequence last, after the earlier one with its name has moved past the values that it has issued. */
-    private void replaceSequence(SequenceDef sequence, SequenceDef old) {
-        String name = "tarn_undo_" + sequence.id();
-        String restored = DdlGenerator.name(old);
-        script.alter(sequence, "RENAME TO " + quote(name));
-        lastStatements.add("SELECT setval(" + quoteLiteral(restored) + ", n.last_value) FROM "
-                + DdlGenerator.sibling(sequence, name) + " n, " + restored + " o WHERE n.is_called AND n.last_value "
-                + (old.options().increment() > 0 ? ">=" : "<=") + " o.last_value;\nDROP SEQUENCE "
-                + DdlGenerator.sibling(sequence, name));
     }
 
     /** Frees the names of the types that are dropped last, and returns the statements that drop them. */
@@ -531,7 +517,7 @@ public final class UndoScript {
             }
         }
         for (SequenceDef old : before.objects(SequenceDef.class)) {
-            restoreSequence(old);
+            sequences.restore(old, isKept(old.id()));
         }
         for (TableDef table : withRows) {
             TableDef current = Objects.requireNonNullElse(user.catalog().table(table.id()), table);
@@ -619,7 +605,7 @@ public final class UndoScript {
             } else if (definition.kind() == Kind.COMMENT || !comesWithParent(subject)) {
                 script.add(definition.sql());
                 if (definition.kind() == Kind.CREATE && object instanceof SequenceDef sequence) {
-                    setPosition(sequence);
+                    sequences.setPosition(sequence);
                 }
             }
         }
@@ -635,66 +621,6 @@ public final class UndoScript {
         return before.requireTable(part.id()).foreignKey(part.part()) != null
                 && part.kind() == ObjectKind.CONSTRAINT
                 && ((after.contains(source) && !drops.contains(source)) || comesWithParent(source));
-    }
-
-    private void setPosition(SequenceDef sequence) {
-        SequencePosition position = migration.position(sequence);
-        if (position != null) {
-            script.add("SELECT setval(" + quoteLiteral(DdlGenerator.name(sequence)) + ", " + position.value() + ", "
-                    + position.called() + ")");
-        }
-    }
-
-    /** Restores the options of a sequence. Its position only moves forward, because writers may have used it. */
-    private void restoreSequence(SequenceDef old) {
-        SequenceOptions options = old.options();
-        SequencePosition position = migration.position(old);
-        String name = DdlGenerator.name(old);
-        boolean ascends = options.increment() > 0;
-        if (after.object(old.id()) instanceof SequenceDef migrated && isKept(old.id())) {
-            if (!options.equals(migrated.options())) {
-                script.alter(
-                        old,
-                        "AS " + options.type() + " INCREMENT BY " + options.increment() + " MINVALUE " + options.min()
-                                + " MAXVALUE " + options.max() + " START WITH " + options.start() + " CACHE "
-                                + options.cache() + (options.cycle() ? " CYCLE" : " NO CYCLE"));
-            }
-            if (position != null
-                    && position.called()
-                    && (ascends
-                            ? migrated.initialValue() <= position.value()
-                            : migrated.initialValue() >= position.value())
-                    && migrated.counterId() != old.counterId()) {
-                lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ") FROM " + name
-                        + " WHERE last_value " + (ascends ? "<= " : ">= ") + position.value());
-            }
-            ObjectAddress column = old.owner();
-            if (column != null && after.contains(column) && drops.contains(column.as(ObjectKind.DEFAULT))) {
-                movePastColumn(old, column);
-            }
-            return;
-        }
-        if (old.isIdentityIn(before)) {
-            setPosition(old);
-        }
-        ObjectAddress owner = old.owner();
-        if (owner != null
-                && position != null
-                && after.contains(owner)
-                && (position.called()
-                        || drops.hasNewSequence(
-                                after.requireTable(owner.id()), Objects.requireNonNull(after.nameOf(owner))))) {
-            movePastColumn(old, owner);
-        }
-    }
-
-    private void movePastColumn(SequenceDef sequence, ObjectAddress column) {
-        String name = DdlGenerator.name(sequence);
-        boolean ascends = sequence.options().increment() > 0;
-        String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(column))) + ")";
-        lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM "
-                + DdlGenerator.name(before.containerOf(column)) + " HAVING " + last + (ascends ? " >= " : " <= ")
-                + "(SELECT last_value FROM " + name + ")");
     }
 
     /** Restores the owner and the privileges of the objects that are new, or in which they differ. */

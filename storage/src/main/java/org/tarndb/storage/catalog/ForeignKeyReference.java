@@ -16,11 +16,13 @@ public record ForeignKeyReference(TableDef table, ForeignKeyDef key) {
 
     /**
      * Returns whether the referencing columns may denote the rows of another table or column after a migration. If no
-     * foreign key has replaced a dropped one, their target is whatever has the earlier names.
+     * foreign key has replaced a dropped one, their target is whatever has the earlier names, or unknown if their values
+     * have changed.
      *
      * @param before the catalog that has this foreign key
+     * @param hasNewValues whether the migration has changed values of the referencing columns
      */
-    public boolean isRetargeted(Catalog before, Catalog after) {
+    public boolean isRetargeted(Catalog before, Catalog after, boolean hasNewValues) {
         if (existsIn(after) || !(after.object(table.id()) instanceof TableDef child)) {
             return false;
         }
@@ -32,9 +34,10 @@ public record ForeignKeyReference(TableDef table, ForeignKeyDef key) {
                 .toList();
         if (successors.isEmpty()) {
             TableDef namesake = after.table(old.name());
-            return namesake != null
-                    && (namesake.id() != old.id()
-                            || earlier.stream().anyMatch(ordinal -> isReplaced(namesake, old, ordinal)));
+            return hasNewValues
+                    || (namesake != null
+                            && (namesake.id() != old.id()
+                                    || earlier.stream().anyMatch(ordinal -> isReplaced(namesake, old, ordinal))));
         }
         return !(after.object(old.id()) instanceof TableDef parent)
                 || successors.stream()

@@ -139,7 +139,7 @@ public final class RestorePoints {
             }
         }
         for (ForeignKeyReference key : keysOfAlteredTables(changes, before)) {
-            if (key.isRetargeted(before, after)
+            if (key.isRetargeted(before, after, false) // A table with new values is kept anyway.
                     || !key.replacingPartitions(before, after, written::contains)
                             .isEmpty()) {
                 affected.add(key.table().id());
