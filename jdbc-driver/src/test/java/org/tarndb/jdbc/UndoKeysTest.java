@@ -511,6 +511,11 @@ class UndoKeysTest extends UndoFixture {
                 / INSERT INTO u VALUES (9, 2) | !include (9).
             M UPDATE p SET id = id + 100 / INSERT INTO u VALUES (9, 2) | !include (9).
             M UPDATE p SET id = id + 100 | (1,1)
+            M SET CONSTRAINTS ALL DEFERRED; UPDATE p SET code = -code; UPDATE p SET code = 4 + code | (1,1)
+            M SET CONSTRAINTS ALL DEFERRED; UPDATE p SET code = -code; UPDATE p SET code = 4 + code \
+                / DELETE FROM u; INSERT INTO u VALUES (1, 1) / RESTART | !include (1).
+            INSERT INTO u SELECT generate_series(2, 1200), 1 / M UPDATE p SET id = id + 100 \
+                / WITH d AS (DELETE FROM u WHERE id > 1 RETURNING id) INSERT INTO u TABLE d | !too many keys
             M UPDATE p SET id = id - 1 / M ALTER TABLE u RENAME code TO x; ALTER TABLE u ADD code int; UPDATE u SET code = 0 \
                 | !later migration
             """)
@@ -518,9 +523,18 @@ class UndoKeysTest extends UndoFixture {
         run(writer, """
                 CREATE TABLE p (id int PRIMARY KEY, code int UNIQUE);
                 INSERT INTO p VALUES (1, 1), (2, 2), (3, 3);
-                CREATE TABLE u (id int PRIMARY KEY, code int REFERENCES p (code));
+                CREATE TABLE u (id int PRIMARY KEY, code int REFERENCES p (code) DEFERRABLE);
                 INSERT INTO u VALUES (1, 1)""");
         assertUndo(history, expected);
+    }
+
+    @Test
+    void runsNoActionForGeneratedKey() throws SQLException {
+        run(writer, """
+                CREATE TABLE p (id int PRIMARY KEY, v int, code int GENERATED ALWAYS AS (-v) STORED UNIQUE);
+                CREATE TABLE u (id int PRIMARY KEY, code int REFERENCES p (code) ON UPDATE SET NULL);
+                INSERT INTO p VALUES (1, 1)""");
+        assertUndo("M UPDATE p SET v = 2 / INSERT INTO u VALUES (9, -2)", "!include (9).");
     }
 
     @Test
@@ -550,6 +564,11 @@ class UndoKeysTest extends UndoFixture {
                 / UPDATE u SET v = 0 | !include (2).
             ALTER TABLE u RENAME TO x; CREATE VIEW u AS TABLE x / M DROP VIEW u; ALTER TABLE x RENAME TO u \
                 / UPDATE u SET v = 0 | (1,0)
+            CREATE VIEW v AS TABLE u / M CREATE OR REPLACE VIEW v AS TABLE s / UPDATE v SET v = 0 | !include (2).
+            CREATE VIEW v AS TABLE u / M CREATE OR REPLACE VIEW v AS SELECT u.*, s.v w FROM u, s / UPDATE s SET v = 0 | (1,10)
+            CREATE VIEW v AS TABLE u / M CREATE OR REPLACE VIEW v AS SELECT *, v w FROM u / UPDATE v SET w = 0 | (1,0)
+            CREATE SCHEMA x; CREATE TABLE x.u (LIKE s INCLUDING ALL, n serial); CREATE SEQUENCE u_n_seq \
+                / M ALTER SCHEMA x RENAME TO y; ALTER SCHEMA public RENAME TO x; ALTER SCHEMA y RENAME TO public | (1,10)
             M INSERT INTO s TABLE u; DELETE FROM u / UPDATE s SET v = 0 WHERE id = 2 | (1,10)
             M INSERT INTO s TABLE u; DELETE FROM u / UPDATE s SET v = 0 | !include (1).
             M INSERT INTO s TABLE u; DROP TABLE u / DELETE FROM s | !include (1).
@@ -590,6 +609,24 @@ class UndoKeysTest extends UndoFixture {
         run(writer, insert);
         assertEquals(List.of("(4,4)"), query("SELECT u::text FROM u WHERE id > 3"));
         assertEquals(List.of("s", "u_id_seq"), query("SELECT sequencename FROM pg_sequences ORDER BY 1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT setval('public.s', n.last", "DROP SEQUENCE", "COMMIT"})
+    void neverRepeatsValueThatIsDrawnDuringUndo(String next) throws SQLException {
+        run(writer, "CREATE SEQUENCE s; SET lock_timeout = 10");
+        migrate("DROP SEQUENCE s; CREATE SEQUENCE s");
+        String script = script();
+        String draw = "INSERT INTO t VALUES (-nextval('s'), 'n')";
+        run(writer, draw);
+        run(session, script.substring(0, script.lastIndexOf(next)));
+        try {
+            run(writer, draw);
+        } catch (SQLException e) {
+            assertEquals("55P03", e.getSQLState());
+        }
+        run(session, script.substring(script.lastIndexOf(next)));
+        run(writer, draw);
     }
 
     @ParameterizedTest

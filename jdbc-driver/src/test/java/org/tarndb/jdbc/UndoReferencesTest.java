@@ -1,39 +1,31 @@
 package org.tarndb.jdbc;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
 /**
- * Tests that random migrations, writes and undos never attach a row to another parent. Each parent has a name that never
- * changes, and each reference is written with the name of its parent. {@code -Dschedules} and {@code -Dseed} select
- * the schedules.
+ * Tests that an undo never attaches a row to another parent. Each parent has a name that never changes, and each
+ * reference is written with the name of its parent.
  */
-class UndoReferencesTest {
+class UndoReferencesTest extends UndoSchedules {
     /** In a statement, # stands for a small key, $ for a new one, and ? for either key of the parent. */
     private static final Pattern VARIABLE = Pattern.compile("[#$]");
 
     private static final List<String> WRITES = List.of(
             "INSERT INTO p VALUES (#, #, $)",
             "DELETE FROM p WHERE id = #",
-            "UPDATE p SET ? = # WHERE id = #",
-            "WITH d AS (DELETE FROM p WHERE id = # RETURNING *) INSERT INTO p SELECT id, code, $ FROM d",
+            "UPDATE p SET ? = # WHERE id = # AND NOT EXISTS (SELECT FROM u WHERE u.? = p.? AND u.name <> p.name)",
+            "WITH d AS (DELETE FROM p WHERE id = # RETURNING *), e AS (DELETE FROM u USING d WHERE "
+                    + "u.id = d.id OR u.code = d.code) INSERT INTO p SELECT id, code, $ FROM d",
             "INSERT INTO u (n, ?, name) SELECT #, ?, name FROM p WHERE id = #",
             "INSERT INTO u (n, ?, name) SELECT $, ?, name FROM p WHERE id = #",
-            "UPDATE u SET ? = p.?, name = p.name FROM p WHERE n = # AND p.id = # AND u.? IS NOT NULL",
-            "WITH d AS (DELETE FROM u WHERE n = # RETURNING *) INSERT INTO u TABLE d",
+            "INSERT INTO u (n, ?, name) SELECT $ * 10 + row_number() OVER (), ?, name FROM p",
+            "UPDATE u SET ? = p.?, name = p.name FROM p WHERE n = # AND p.id = # AND u.? <> p.?",
+            "WITH d AS (DELETE FROM u WHERE ? > 0 RETURNING *)"
+                    + " INSERT INTO u (n, ?, name) SELECT n, ?, p.name FROM d JOIN p USING (?)",
             "UPDATE u SET v = $ WHERE n = #");
 
     private static final List<String> CHANGES = List.of(
@@ -45,96 +37,64 @@ class UndoReferencesTest {
             "INSERT INTO p VALUES ($, #, $)",
             "INSERT INTO u (n, ?, name) SELECT $, ?, name FROM p WHERE id = #",
             "UPDATE u SET ? = NULL WHERE n <= #",
-            "DELETE FROM u WHERE n <= #");
+            "DELETE FROM u WHERE n <= #",
+            unchecked("UPDATE p SET ? = -? WHERE ? IN (2, 3); UPDATE p SET ? = 5 + ? WHERE ? < 0"),
+            "DELETE FROM p WHERE id = 2; INSERT INTO p VALUES (2 + #, 3, $)",
+            unchecked("DELETE FROM p WHERE id = 2; INSERT INTO p VALUES (2, 3, $)"),
+            unchecked("ALTER TABLE p RENAME TO r; ALTER TABLE q RENAME TO p"),
+            unchecked("ALTER TABLE p RENAME id TO x; ALTER TABLE p RENAME code TO id; ALTER TABLE p RENAME x TO code"),
+            unchecked("ALTER TABLE p ALTER ? TYPE bigint USING 5 - ?"),
+            unchecked("ALTER TABLE p DETACH PARTITION p1; ALTER TABLE p ATTACH PARTITION q DEFAULT"),
+            unchecked("DELETE FROM p WHERE id = 2; CREATE TABLE p2 PARTITION OF p FOR VALUES IN (2);"
+                    + " INSERT INTO p VALUES (2, 3, $)"));
 
-    private final List<String> log = new ArrayList<>();
-    private Random random = new Random(0);
-    private int lastKey;
+    private boolean isPartitioned;
+    private String actions = "";
 
-    @Test
-    void referencesKeepTheirParents() throws SQLException {
-        int schedules = Integer.getInteger("schedules", 60);
-        int first = Integer.getInteger("seed", 0);
-        int undone = 0;
-        for (int seed = first; seed < first + schedules; seed++) {
-            random = new Random(new Random(seed).nextLong());
-            lastKey = 100;
-            log.clear();
-            String url = "jdbc:tarn:mem:references" + seed;
-            try (Connection session = DriverManager.getConnection(url);
-                    Connection writer = DriverManager.getConnection(url);
-                    Statement migrating = session.createStatement();
-                    Statement writing = writer.createStatement()) {
-                undone += tryUndo(migrating, writing) ? 1 : 0;
-                try (ResultSet wrong = migrating.executeQuery(
-                        "SELECT FROM u JOIN p ON u.id = p.id OR u.code = p.code WHERE u.name <> p.name")) {
-                    assertFalse(wrong.next(), "seed " + seed + "\n" + String.join(";\n", log));
-                }
-            }
-        }
-        assertTrue(undone > schedules / 4 && undone < schedules, undone + " undos have committed");
+    /** Returns a change during which the referencing rows stay as they are. */
+    private static String unchecked(String change) {
+        return "ALTER TABLE u DROP CONSTRAINT IF EXISTS id, DROP CONSTRAINT IF EXISTS code; " + change + "; @";
     }
 
-    private boolean tryUndo(Statement migrating, Statement writing) throws SQLException {
-        writing.execute("""
-                CREATE TABLE p (id int PRIMARY KEY, code int UNIQUE, name int);
-                CREATE TABLE u (n int PRIMARY KEY, id int REFERENCES p ON UPDATE CASCADE ON DELETE CASCADE,
-                    code int REFERENCES p (code) ON UPDATE CASCADE ON DELETE CASCADE, name int, v int);
-                INSERT INTO p SELECT i, i, i FROM generate_series(1, 4) i""");
+    @Override
+    void createTables() throws SQLException {
+        isPartitioned = random.nextInt(3) == 0;
+        actions = random.nextBoolean() ? " ON UPDATE CASCADE ON DELETE CASCADE" : " INITIALLY DEFERRED";
+        assertTrue(attempt(fill((isPartitioned
+                        ? "CREATE TABLE p (id int PRIMARY KEY, code int, name int) PARTITION BY LIST (id);"
+                                + " CREATE TABLE p1 PARTITION OF p DEFAULT;"
+                        : "CREATE TABLE p (id int PRIMARY KEY, code int UNIQUE, name int);")
+                + """
+                CREATE TABLE q (LIKE p INCLUDING ALL);
+                CREATE TABLE u (n int PRIMARY KEY, id int, code int, name int, v int); @;
+                INSERT INTO p SELECT i, 5 - i, i FROM generate_series(1, 4) i;
+                INSERT INTO q SELECT i, 5 - i, -i FROM generate_series(1, 4) i""")));
         for (int n = random.nextInt(5); n > 0; n--) {
-            tryRun(writing, fill("INSERT INTO u (n, ?, name) SELECT " + n + ", ?, name FROM p WHERE id = #"));
+            assertTrue(attempt(fill("INSERT INTO u (n, ?, name) SELECT " + n + ", ?, name FROM p WHERE id = #")));
         }
-        while (!tryRun(migrating, migration())) {
-            migrating.execute("ROLLBACK");
-        }
-        for (int i = random.nextInt(4); i > 0; i--) {
-            tryRun(writing, pick(WRITES));
-        }
-        String script;
-        try (ResultSet result = migrating.executeQuery("SELECT tarn_undo()")) {
-            result.next();
-            script = result.getString(1).replace("\nCOMMIT;", "");
-        }
-        boolean isUndone = tryRun(migrating, script);
-        if (isUndone) {
-            writing.execute("SET lock_timeout = 1"); // Some undos block.
-            tryRun(writing, pick(WRITES));
-            isUndone = tryRun(migrating, "COMMIT");
-        }
-        migrating.execute("ROLLBACK");
-        return isUndone;
     }
 
-    private String migration() {
-        return Stream.generate(() -> pick(CHANGES))
-                .limit(1 + random.nextInt(4))
-                .collect(Collectors.joining(
-                        "; ",
-                        "BEGIN; SET LOCAL online_ddl = prefer; SET LOCAL online_dml = on; COMMENT ON TABLE p IS 'new'; ",
-                        "; COMMIT"));
+    @Override
+    String change() {
+        return fill(pick(CHANGES));
     }
 
-    private String pick(List<String> statements) {
-        return fill(statements.get(random.nextInt(statements.size())));
+    @Override
+    String write() {
+        return fill(pick(WRITES));
     }
 
+    /** Also replaces @ with the statement that adds the foreign keys. */
     private String fill(String sql) {
-        return VARIABLE.matcher(sql.replace("?", random.nextBoolean() ? "id" : "code"))
-                .replaceAll(match -> Integer.toString(match.group().equals("#") ? 1 + random.nextInt(5) : ++lastKey));
+        String keys = "ALTER TABLE u ADD CONSTRAINT id FOREIGN KEY (id) REFERENCES p (id)" + actions
+                + (isPartitioned ? "" : ", ADD CONSTRAINT code FOREIGN KEY (code) REFERENCES p (code)" + actions);
+        return VARIABLE.matcher(
+                        sql.replace("@", keys).replace("?", isPartitioned || random.nextBoolean() ? "id" : "code"))
+                .replaceAll(match -> Integer.toString(match.group().equals("#") ? 1 + random.nextInt(5) : newValue()));
     }
 
-    /** Returns false for a violated constraint, a conflict or a lock timeout. */
-    private boolean tryRun(Statement statement, String sql) throws SQLException {
-        log.add(sql);
-        try {
-            statement.execute(sql);
-            return true;
-        } catch (SQLException e) {
-            if (!String.valueOf(e.getSQLState()).matches("(23|55)...")) {
-                throw new SQLException(String.join(";\n", log), e);
-            }
-            log.add("-- " + e.getMessage());
-            return false;
-        }
+    @Override
+    List<String> violations() throws SQLException {
+        return query("SELECT u::text FROM u JOIN p ON u.id = p.id OR u.code = p.code WHERE u.name <> p.name");
     }
 }

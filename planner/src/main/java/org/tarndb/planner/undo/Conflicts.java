@@ -12,7 +12,6 @@ import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.constraint.CheckProofs;
 import org.tarndb.planner.undo.RowChanges.Pair;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.Substitutes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -49,8 +48,12 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         return "NOT EXISTS (SELECT FROM " + item + " WHERE " + condition + ")";
     }
 
-    /** Checks a column for values that are neither those of the migration nor, in a new row, its constant default. */
-    void ofNewColumn(RowChanges rows, int ordinal) {
+    /**
+     * Checks a column for values that are neither those of the migration nor, in a new row, its constant default.
+     *
+     * @param stays whether the undo only takes its place away
+     */
+    void ofNewColumn(RowChanges rows, int ordinal, boolean stays) {
         TableDef table = rows.after;
         ColumnDef column = table.columns().get(ordinal);
         SqlType type = column.type();
@@ -75,7 +78,6 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                     ? value + " IS NOT NULL"
                     : Values.differs(value, type.literal(missing) + Values.cast(type), type);
         }
-        boolean stays = Substitutes.isSubstitute(rows.before, table, ordinal);
         add(
                 table,
                 from,
@@ -128,7 +130,7 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
     }
 
     void ofKeys(TableDef table, KeyCheck.Scope scope) {
-        script.add(
+        script.addOnce(
                 "Fails if " + KeyCheck.problem(table, scope) + ". " + KeyCheck.hint(scope),
                 "SELECT tarn_undo_check_keys(" + migration.entry().id() + ", " + quoteLiteral(DdlGenerator.name(table))
                         + ", '" + scope.name().toLowerCase(Locale.ROOT) + "')");

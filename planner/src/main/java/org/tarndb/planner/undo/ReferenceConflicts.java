@@ -3,9 +3,13 @@ package org.tarndb.planner.undo;
 import static org.tarndb.planner.undo.Conflicts.notExists;
 import static org.tarndb.planner.undo.Conflicts.sameKey;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.undo.RowChanges.Pair;
@@ -13,7 +17,6 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.Cancellation;
 
 /**
  * The {@link Conflicts} that keep an undo from changing what a newer reference means. {@link ParentCheck} does the same
@@ -52,46 +55,57 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
     }
 
     /**
-     * Rejects a reference that the undo keeps, if the migration may have given the referenced key to another row.
+     * Rejects a reference that the undo keeps, unless its parent certainly stays under that key. No row can take the
+     * parent's place if the migration has taken no key from an earlier row.
      *
-     * @param leaves the partitions of the referenced table, or that table
+     * @param leaves the earlier partitions of the referenced table that still exist, or that table
      */
     void ofReassignedKeys(List<RowChanges> leaves) {
-        TableDef referenced = migration().before().requireTable(key.referencedTableId());
+        Catalog before = migration().before();
+        Catalog after = migration().after();
+        TableDef old = before.requireTable(key.referencedTableId());
         List<Pair> from = pairs(child, key.columns());
         if (from.isEmpty()) {
             return;
         }
-        ForeignKeyReference reference = new ForeignKeyReference(child.before, key);
-        Catalog after = migration().after();
         String isSet = all(from, pair -> Values.of("t", pair.after()) + " IS NOT NULL");
-        if (reference.isRetargeted(migration().before(), after, Lists.anyMatch(from, child.changed::contains))) {
-            reject(referenced, "", isSet + isKept(from));
+        if (!new ForeignKeyReference(child.before, key)
+                .keepsTarget(before, after, Lists.anyMatch(from, child.changed::contains))) {
+            reject(old, "", isSet + isKept(from));
             return;
         }
-        for (TableDef leaf : reference.replacingPartitions(
-                migration().before(), after, migration().point()::hasWritten)) {
-            RowChanges parent =
-                    new RowChanges(referenced, after.requireTable(referenced.id()), migration(), Cancellation.never());
-            List<Pair> to = pairs(parent, referenced.referencedColumns(key));
-            if (!to.isEmpty()) {
-                reject(leaf, join(leaf, from, to), isSet + isKept(from));
-            }
+        if (!(after.object(old.id()) instanceof TableDef parent)) {
+            return;
         }
-        boolean mayHaveMoved = RowChanges.areUnpaired(leaves);
-        for (RowChanges leaf : leaves) {
-            List<Integer> ordinals =
-                    Lists.map(referenced.referencedColumns(key), ordinal -> leaf.before.ordinalOf(referenced, ordinal));
-            List<Pair> to = pairs(leaf, ordinals);
-            boolean mayReassign = key.referencedIndexId() != ForeignKeyDef.PRIMARY_KEY
-                    && ((leaf.hasDeleted && leaf.hasInserted) || Lists.anyMatch(ordinals, leaf::restores));
-            if (!to.isEmpty() && (mayHaveMoved || (mayReassign && leaf.needsWrites()))) {
+        List<Integer> ordinals = old.referencedColumns(key);
+        List<Pair> to = ordinals.stream()
+                .flatMap(ordinal -> Stream.ofNullable(RowChanges.pair(old, parent, ordinal)))
+                .toList();
+        Function<RowChanges, List<Integer>> inLeaf =
+                leaf -> Lists.map(ordinals, ordinal -> leaf.before.ordinalOf(old, ordinal));
+        Predicate<RowChanges> changesKeys = leaf -> Lists.anyMatch(inLeaf.apply(leaf), leaf::restores);
+        Map<Long, RowChanges> own = new HashMap<>();
+        leaves.stream()
+                .filter(leaf -> Lists.anyMatch(after.withAncestors(leaf.after), level -> level.id() == old.id()))
+                .forEach(leaf -> own.put(leaf.after.id(), leaf));
+        boolean isUnpaired = RowChanges.areUnpaired(leaves);
+        // Within a table, another row under a primary key counts as a reassignment.
+        boolean hasTakenKeys = (old.isPartitioned() || key.referencedIndexId() != ForeignKeyDef.PRIMARY_KEY)
+                && (own.size() < before.leavesOf(old).size()
+                        || Lists.anyMatch(leaves, changesKeys.or(leaf -> leaf.hasDeleted)));
+        if (to.size() < ordinals.size() || !(isUnpaired || hasTakenKeys)) {
+            return;
+        }
+        for (TableDef table : after.leavesOf(parent)) {
+            RowChanges leaf = own.get(table.id());
+            if (leaf == null) {
+                reject(table, join(table, from, to), isSet + isKept(from));
+            } else if (isUnpaired || leaf.hasInserted || changesKeys.test(leaf)) {
                 reject(
-                        leaf.after,
-                        join(leaf.after, from, to) + "\n    JOIN "
-                                + migration().afterItem(leaf.after.id()) + " ON "
-                                + sameKey("p", leaf.after, "a", leaf.after),
-                        isReassigned(leaf, to, mayHaveMoved) + isKept(from));
+                        table,
+                        join(table, from, to) + "\n    JOIN " + migration().afterItem(table.id()) + " ON "
+                                + sameKey("p", table, "a", table),
+                        isReassigned(leaf, pairs(leaf, inLeaf.apply(leaf)), isUnpaired) + isKept(from));
             }
         }
     }
@@ -102,6 +116,9 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
     }
 
     private void reject(TableDef parent, String joins, String condition) {
+        if (child.after.hasPrimaryKey() && migration().rows(child.after.id(), true) != null) {
+            conflicts.ofKeys(migration().after().rootOf(child.after), KeyCheck.Scope.REUSED);
+        }
         conflicts.add(
                 child.after,
                 DdlGenerator.name(child.after) + " t" + joins,
@@ -116,7 +133,9 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
      */
     private String isReassigned(RowChanges leaf, List<Pair> columns, boolean mayHaveMoved) {
         List<Pair> changed = Lists.filter(columns, leaf.changed::contains);
-        String isUnwritten = any(changed.isEmpty() ? columns : changed, pair -> isUnwritten("p", pair));
+        String isUnwritten = Lists.anyMatch(columns, pair -> pair.before().isGenerated())
+                ? "true"
+                : any(changed.isEmpty() ? columns : changed, pair -> isUnwritten("p", pair));
         if (mayHaveMoved) {
             return isUnwritten;
         }

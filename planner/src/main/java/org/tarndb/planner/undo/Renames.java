@@ -4,13 +4,18 @@ import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.Catalog;
@@ -19,6 +24,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PartitionBound;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
@@ -55,12 +61,31 @@ final class Renames {
                 renameLabels(type.definition(), ((TypeDef) migrated).definition());
             }
         }
-        renameAll(objects, address -> Objects.requireNonNull(catalog.nameOf(address)), this::rename);
-        for (ObjectAddress address : objects.keySet()) {
-            if (!address.kind().isPart()) {
-                move(catalog.containerOf(address), before.containerOf(address).name());
+        Function<ObjectAddress, String> current = address -> Objects.requireNonNull(catalog.nameOf(address));
+        Map<String, Long> uses =
+                objects.values().stream().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        Predicate<ObjectAddress> moves = address -> !schemaOf(address, before).equals(schemaOf(address, after));
+        List<ObjectAddress> moved = Lists.filter(List.copyOf(objects.keySet()), moves);
+        Set<String> taken = new HashSet<>(Lists.map(moved, current));
+        objects.forEach((address, name) -> { // No name may be in the way of a move.
+            String now = current.apply(address);
+            if (taken.contains(now) && (!now.equals(name) || (uses.getOrDefault(now, 0L) > 1 && moves.test(address)))) {
+                rename(address, temporaryName());
             }
+        });
+        for (ObjectAddress address :
+                Lists.filter(moved, object -> !object.kind().isPart())) {
+            move(catalog.containerOf(address), schemaOf(address, before));
         }
+        renameAll(objects, current, this::rename);
+    }
+
+    private static String schemaOf(ObjectAddress address, Catalog catalog) {
+        return catalog.containerOf(address).name().schema();
+    }
+
+    private String temporaryName() {
+        return "tarn_undo_name_" + ++temporaryNames;
     }
 
     /** Returns the catalog after the migration, with the earlier names. */
@@ -74,7 +99,7 @@ final class Renames {
         pending.entrySet().removeIf(target -> current.apply(target.getKey()).equals(target.getValue()));
         for (K key : pending.keySet()) {
             if (pending.containsValue(current.apply(key))) {
-                rename.accept(key, "tarn_undo_name_" + ++temporaryNames);
+                rename.accept(key, temporaryName());
             }
         }
         pending.forEach(rename);
@@ -114,8 +139,8 @@ final class Renames {
         TableDef table = (TableDef) object;
         if (address.kind() == ObjectKind.INDEX) {
             add(address, alter(address) + " RENAME TO " + quote(name));
-        } else if (catalog.inheritedFrom(address) == null
-                && (address.kind() != ObjectKind.COLUMN || table.partitionBound() == null)) {
+        } else if (!staysAttached(before.requireTable(table.id()), table)
+                || (catalog.inheritedFrom(address) == null && address.kind() != ObjectKind.COLUMN)) {
             add(
                     address,
                     alter(ObjectAddress.of(table)) + " RENAME " + address.kind() + " " + quote(old) + " TO "
@@ -132,16 +157,24 @@ final class Renames {
                                 : TableAlterations.withConstraintName(table, old, name));
     }
 
-    private void move(SchemaObject object, ObjectName target) {
-        if (!object.name().equals(target)) {
-            if (object.owner() == null) { // Otherwise it follows its table.
-                add(
-                        ObjectAddress.of(object),
-                        alter(ObjectAddress.of(object)) + " SET SCHEMA " + quote(target.schema()));
-            }
-            catalog = (catalog.hasSchema(target.schema()) ? catalog : catalog.withSchema(target.schema()))
-                    .withObject(object.withName(target));
+    /** Returns whether a table is a partition with its earlier parent and bound. The undo detaches any other first. */
+    static boolean staysAttached(TableDef old, TableDef table) {
+        PartitionBound from = old.partitionBound();
+        PartitionBound to = table.partitionBound();
+        return from != null
+                && to != null
+                && from.parentId() == to.parentId()
+                && from.values().equals(to.values())
+                && from.modulus() == to.modulus()
+                && from.remainder() == to.remainder();
+    }
+
+    private void move(SchemaObject object, String schema) {
+        if (object.owner() == null) { // Otherwise it follows its table.
+            add(ObjectAddress.of(object), alter(ObjectAddress.of(object)) + " SET SCHEMA " + quote(schema));
         }
+        catalog = (catalog.hasSchema(schema) ? catalog : catalog.withSchema(schema))
+                .withObject(object.withName(new ObjectName(schema, object.name().name())));
     }
 
     private void renameLabels(EnumDef old, EnumDef migrated) {

@@ -206,6 +206,10 @@ final class RowChanges {
     /** Returns the earlier and the later form of an earlier column, even a generated one, or null if it was dropped. */
     @Nullable
     Pair pair(int ordinal) {
+        return pair(before, after, ordinal);
+    }
+
+    static @Nullable Pair pair(TableDef before, TableDef after, int ordinal) {
         int later = after.ordinalOfNumber(before.columnNumber(ordinal));
         return later < 0
                 ? null

@@ -19,6 +19,12 @@ final class Script {
         add(statement);
     }
 
+    void addOnce(String comment, String statement) {
+        if (!lines.contains(statement + ";")) {
+            add(comment, statement);
+        }
+    }
+
     /** Adds a comment. A line break in a name cannot end it. */
     void comment(String comment) {
         String text = comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");

@@ -33,13 +33,15 @@ final class TableUndo {
     private final TableDef renamed;
 
     private final Drops drops;
+    private final Substitutes substitutes;
 
-    TableUndo(RowChanges rows, TableDef renamed, Drops drops) {
+    TableUndo(RowChanges rows, TableDef renamed, Drops drops, Substitutes substitutes) {
         this.rows = rows;
         this.before = rows.before;
         this.after = rows.after;
         this.renamed = renamed;
         this.drops = drops;
+        this.substitutes = substitutes;
     }
 
     /** Returns the earlier form of a column that the table has after the migration, or null. */
@@ -81,9 +83,16 @@ final class TableUndo {
             }
         }
         // No referential action may reach a newer row. Adding the key again finds the rows that have lost their parent.
-        for (ForeignKeyReference reference :
-                rows.hasDeleted || rows.hasInserted ? references : List.<ForeignKeyReference>of()) {
-            if (reference.table().parentPart(reference.key().id()) == null) {
+        boolean regenerates = rows.needsWrites()
+                && Lists.anyMatch(
+                        after.indexes(),
+                        index -> index.unique()
+                                && index.shape().ordinals().stream()
+                                        .anyMatch(i -> after.columns().get(i).isGenerated()));
+        boolean isDetached = after.partitionBound() != null && !Renames.staysAttached(before, after);
+        for (ForeignKeyReference reference : references) {
+            if ((rows.hasDeleted || rows.hasInserted || regenerates || isDetached)
+                    && reference.table().parentPart(reference.key().id()) == null) {
                 drops.add(ObjectAddress.of(
                         ObjectKind.CONSTRAINT,
                         reference.table().id(),
@@ -115,8 +124,7 @@ final class TableUndo {
 
     /** Returns whether the undo drops a column, or gives its name back to another, and so hides later writes to it. */
     private boolean losesValues(int ordinal) {
-        return (drops.contains(ObjectAddress.column(after, ordinal))
-                        || Substitutes.isSubstitute(before, after, ordinal))
+        return (drops.contains(ObjectAddress.column(after, ordinal)) || substitutes.contains(after, ordinal))
                 && !after.columns().get(ordinal).isGenerated();
     }
 
@@ -134,7 +142,7 @@ final class TableUndo {
             merge.deleteInserted(rows);
         }
         Lists.filter(Lists.range(after.columns().size()), this::losesValues)
-                .forEach(ordinal -> conflicts.ofNewColumn(rows, ordinal));
+                .forEach(ordinal -> conflicts.ofNewColumn(rows, ordinal, substitutes.contains(after, ordinal)));
         Lists.filter(rows.dropped, column -> !column.isReportedNullable() && !hasDefault(column))
                 .forEach(column -> conflicts.ofRequiredColumn(rows, column));
         Lists.filter(rows.pairs, pair -> isConverted(pair) && merge.mergesAsText(pair))

@@ -56,6 +56,7 @@ public final class UndoScript {
     private final DdlGenerator laterDdl;
     private final Renames renames;
     private final Drops drops;
+    private final Substitutes substitutes;
     private final Script script = new Script();
     private final RowMerge merge;
     private final SequenceUndo sequences;
@@ -83,6 +84,7 @@ public final class UndoScript {
         this.earlierDdl = new DdlGenerator(before, session);
         this.laterDdl = new DdlGenerator(after, session);
         this.renames = new Renames(before, after, session);
+        this.substitutes = new Substitutes(before, after);
         this.drops = new Drops(
                 after, address -> !before.contains(address), id -> before.object(id) != null && !followsParent(id));
         this.sequences = new SequenceUndo(migration, script, drops);
@@ -152,7 +154,7 @@ public final class UndoScript {
         for (TableDef old : before.tables()) {
             if (old.kind() == ObjectKind.TABLE && dumped.contains(ObjectAddress.of(old))) {
                 RowChanges rows = new RowChanges(old, after.requireTable(old.id()), migration, cancellation);
-                TableUndo table = new TableUndo(rows, renames.catalog().requireTable(old.id()), drops);
+                TableUndo table = new TableUndo(rows, renames.catalog().requireTable(old.id()), drops, substitutes);
                 tables.put(old.id(), table);
                 table.planDrops(after.referencesToRowsOf(rows.after), earlierDdl, renamedDdl);
             }
@@ -214,11 +216,9 @@ public final class UndoScript {
 
     /** Returns whether a table stays attached to its parent, whose column changes then extend to it. */
     private boolean followsParent(long tableId) {
-        return after.parentOf(after.object(tableId)) != null
-                && Lists.noneMatch(
-                        surplus,
-                        definition -> definition.kind() == Kind.ATTACH
-                                && definition.subject().id() == tableId);
+        return before.object(tableId) instanceof TableDef old
+                && after.object(tableId) instanceof TableDef table
+                && Renames.staysAttached(old, table);
     }
 
     private void requirePrivileges() {
@@ -303,10 +303,11 @@ public final class UndoScript {
 
     /** Adds the checks for the identity of rows. */
     private void addKeyChecks(Conflicts conflicts) {
-        Substitutes.tableIds(before, after).stream()
+        substitutes.tableIds().stream()
                 .filter(tables::containsKey)
                 .forEach(id -> conflicts.ofKeys(after.requireTable(id), KeyCheck.Scope.SUBSTITUTE));
-        boolean hasRemovedRows = before.tables().stream().anyMatch(this::hasLostRows);
+        boolean hasRemovedRows = !new Substitutes(after, before).tableIds().isEmpty()
+                || before.tables().stream().anyMatch(this::hasLostRows);
         for (TableDef table : Lists.filter(List.copyOf(after.tables()), root -> after.parentOf(root) == null)) {
             RowChanges.keyChecks(leavesOf(table, after), hasRemovedRows)
                     .forEach(scope -> conflicts.ofKeys(table, scope));
@@ -330,21 +331,15 @@ public final class UndoScript {
         }
     }
 
-    /** Returns whether the migration has deleted rows of a table, or has dropped, detached or replaced it. */
+    /** Returns whether the migration has deleted rows of a table, or dropped it while it may have had rows. */
     private boolean hasLostRows(TableDef old) {
         TableUndo kept = tables.get(old.id());
-        if (kept == null) {
-            StoredRows rows = old.kind() == ObjectKind.TABLE ? migration.rows(old.id(), false) : null;
-            return after.object(old.id()) == null
-                    && rows != null
-                    && !rows.data().rows().isEmpty();
+        if (kept != null || old.kind() != ObjectKind.TABLE || after.object(old.id()) != null) {
+            return kept != null && kept.rows.hasDeleted;
         }
-        TableDef namesake = after.table(old.name());
-        TableDef parent = before.parentOf(old);
-        TableDef laterParent = after.parentOf(kept.rows.after);
-        return kept.rows.hasDeleted
-                || (namesake != null && namesake.id() != old.id())
-                || (parent != null && (laterParent == null || laterParent.id() != parent.id()));
+        return before.leavesOf(old).stream()
+                .flatMap(leaf -> Stream.ofNullable(migration.rows(leaf.id(), false)))
+                .anyMatch(rows -> !rows.data().rows().isEmpty());
     }
 
     /** Returns the changes to a table, or to those of its partitions that the migration has kept. */

@@ -18,8 +18,10 @@ public final class KeyWatchers {
      * The log of a table whose rows a restore point keeps.
      *
      * @param point the position in {@link Catalog#restorePoints}
+     * @param keepsColumns see {@link RestorePoint#keepsColumns(TableDef, TableDef)}
+     * @param hasReferences see {@link RestorePoint#comparesReferences}
      */
-    public record Kept(int point, long logId, RestorePoint.Table table, boolean keepsColumns) {}
+    public record Kept(int point, long logId, RestorePoint.Table table, boolean keepsColumns, boolean hasReferences) {}
 
     /**
      * A key whose references an undo may restore.
@@ -102,8 +104,9 @@ public final class KeyWatchers {
             if (table.id() == tableId && point.after().object(tableId) instanceof TableDef later) {
                 boolean keepsColumns = RestorePoint.keepsColumns(earlier, later);
                 long rootId = point.after().rootOf(later).id();
-                if (!keepsColumns || table.beforeId() != table.afterId() || rootId != later.id()) {
-                    found.kept.add(new Kept(position, rootId, table, keepsColumns));
+                boolean hasReferences = point.comparesReferences(earlier);
+                if (hasReferences || !keepsColumns || table.beforeId() != table.afterId() || rootId != later.id()) {
+                    found.kept.add(new Kept(position, rootId, table, keepsColumns, hasReferences));
                 }
             }
         }

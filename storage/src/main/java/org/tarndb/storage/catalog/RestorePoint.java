@@ -113,9 +113,14 @@ public record RestorePoint(
         return tables.stream().map(Table::id).toList();
     }
 
-    /** Returns whether the migration has written the rows of a table. */
-    public boolean hasWritten(long tableId) {
-        return tables.stream().anyMatch(table -> table.id == tableId && table.beforeId != table.afterId);
+    /**
+     * Returns whether the undo may have to tell the newer references in an earlier table from the others. Its log then
+     * has the reused keys of all rows, and not only of those that the migration has changed.
+     */
+    public boolean comparesReferences(TableDef old) {
+        return old.foreignKeys().stream()
+                .anyMatch(key -> !new ForeignKeyReference(old, key).existsIn(after)
+                        || tables.stream().anyMatch(table -> table.id == key.referencedTableId()));
     }
 
     /** Returns the IDs of the tables in which a key may denote different rows before and after the migration. */

@@ -240,6 +240,10 @@ final class ReferenceChecks {
                 return;
             }
             if (!restrict && exists(mapping, referencedKey, tip)) {
+                statement
+                        .transaction()
+                        .changedKeys()
+                        .onRenumbered(mapping.referenced().id());
                 return; // Another row now has the key.
             }
             // Another transaction may be deleting the referencing row, so wait for it once.

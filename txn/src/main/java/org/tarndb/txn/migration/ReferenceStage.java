@@ -87,6 +87,9 @@ final class ReferenceStage extends Stage {
                 byte[] removed = references.keyOf(oldParents, change.before());
                 byte[] added = references.keyOf(parents, change.after());
                 if (!Arrays.equals(removed, added)) {
+                    if (removed != null && references.exists(parents, removed)) {
+                        round.statement().transaction().changedKeys().onRenumbered(key.referencedTableId());
+                    }
                     enforceKey(round, children, parents, removed, rows);
                     enforceKey(round, children, parents, performsAction ? added : null, rows);
                 }

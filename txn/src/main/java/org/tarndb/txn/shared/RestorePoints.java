@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -97,7 +97,7 @@ public final class RestorePoints {
      *
      * @param after the catalog after the commit
      * @param reassigned the tables in which the commit may give the primary key of one row to another
-     * @param renumbered the tables in which a row may have got another primary key
+     * @param renumbered those in which it may pass a unique value to a row with another primary key
      * @param ids the source of IDs for the shadow tables
      */
     static List<RestorePoint.Table> tablesOf(
@@ -120,28 +120,24 @@ public final class RestorePoints {
             }
         }
         Set<Long> affected = new HashSet<>(written);
-        affected.addAll(Substitutes.tableIds(before, after));
+        affected.addAll(new Substitutes(before, after).ownerIds());
         for (long id : changes.tableIds()) {
             if (before.object(id) instanceof TableDef old
                     && after.object(id) instanceof TableDef table
-                    && (!RestorePoint.keepsColumns(old, table)
-                            || IntStream.range(0, table.columns().size())
-                                    .anyMatch(i -> Substitutes.isSubstitute(old, table, i)))) {
+                    && !RestorePoint.keepsColumns(old, table)) {
                 affected.add(id);
             }
         }
-        for (long id : written) {
-            if ((reassigned.contains(id) || renumbered.contains(id)) && before.object(id) instanceof TableDef table) {
-                before.referencesToRowsOf(table).stream()
-                        .filter(key ->
-                                reassigned.contains(id) || key.key().referencedIndexId() != ForeignKeyDef.PRIMARY_KEY)
-                        .forEach(key -> affected.add(key.table().id()));
-            }
-        }
-        for (ForeignKeyReference key : keysOfAlteredTables(changes, before)) {
-            if (key.isRetargeted(before, after, false) // A table with new values is kept anyway.
-                    || !key.replacingPartitions(before, after, written::contains)
-                            .isEmpty()) {
+        for (ForeignKeyReference key : keysOfChangedTables(written, before, after)) {
+            TableDef parent = before.requireTable(key.key().referencedTableId());
+            boolean isPrimary = key.key().referencedIndexId() == ForeignKeyDef.PRIMARY_KEY;
+            // A foreign key that is dropped meanwhile reports nothing.
+            Set<Long> passing = isPrimary ? Set.of() : key.existsIn(after) ? renumbered : written;
+            if (before.withPartitions(parent).stream()
+                            .anyMatch(member -> reassigned.contains(member.id()) || passing.contains(member.id()))
+                    || exchangesPartitions(parent, written, before, after)) {
+                affected.addAll(List.of(key.table().id(), parent.id()));
+            } else if (!key.keepsTarget(before, after, false)) { // A table with new values is kept anyway.
                 affected.add(key.table().id());
             }
         }
@@ -171,18 +167,37 @@ public final class RestorePoints {
         return tables;
     }
 
-    /** Returns the foreign keys from and to the altered tables and their ancestors, without the copies in partitions. */
-    private static List<ForeignKeyReference> keysOfAlteredTables(Changes changes, Catalog before) {
-        return changes.catalogChanges().stream()
-                .flatMap(change -> before.object(change.tableId()) instanceof TableDef table
-                        ? before.withAncestors(table).stream()
-                        : Stream.empty())
+    /** Returns the foreign keys from and to the changed tables and their ancestors, without the copies in partitions. */
+    private static List<ForeignKeyReference> keysOfChangedTables(Set<Long> written, Catalog before, Catalog after) {
+        return Stream.concat(written.stream(), after.idsNotSharedWith(before).stream())
+                .flatMap(id -> Stream.of(before, after)
+                        .flatMap(catalog -> catalog.object(id) instanceof TableDef table
+                                ? catalog.withAncestors(table).stream()
+                                : Stream.empty()))
+                .map(TableDef::id)
                 .distinct()
-                .flatMap(table -> Stream.concat(
-                        table.foreignKeys().stream().map(key -> new ForeignKeyReference(table, key)),
-                        before.referencesTo(table.id()).stream()))
+                .flatMap(id -> before.object(id) instanceof TableDef table
+                        ? Stream.concat(
+                                table.foreignKeys().stream().map(key -> new ForeignKeyReference(table, key)),
+                                before.referencesTo(id).stream())
+                        : Stream.empty())
                 .filter(key -> key.table().parentPart(key.key().id()) == null)
                 .toList();
+    }
+
+    /** Returns whether a table has other partitions than before, so that one may have got the keys of another. */
+    private static boolean exchangesPartitions(TableDef table, Set<Long> written, Catalog before, Catalog after) {
+        Set<Long> earlier = leafIds(before, table.id());
+        Set<Long> later = leafIds(after, table.id());
+        return !earlier.equals(later)
+                && earlier.stream().anyMatch(id -> written.contains(id) || !later.contains(id))
+                && later.stream().anyMatch(id -> written.contains(id) || !earlier.contains(id));
+    }
+
+    private static Set<Long> leafIds(Catalog catalog, long id) {
+        return catalog.object(id) instanceof TableDef table
+                ? catalog.leavesOf(table).stream().map(TableDef::id).collect(Collectors.toSet())
+                : Set.of();
     }
 
     /** Classifies a commit, given the version before it, the catalog after it, and the result of {@link #tablesOf}. */

@@ -74,7 +74,7 @@ public final class RunningMigration {
      * The commit requires a pin.
      *
      * @param reassigned the tables in which it may give the primary key of one row to another
-     * @param renumbered those in which it may give a row another primary key
+     * @param renumbered those in which it may pass a unique value to a row with another primary key
      * @param holder the owner of the migration's locks, or null
      */
     public Changes complete(Changes changes, Set<Long> reassigned, Set<Long> renumbered, @Nullable LockOwner holder) {

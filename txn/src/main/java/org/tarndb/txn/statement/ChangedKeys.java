@@ -105,7 +105,7 @@ public final class ChangedKeys {
     /** The position of the first {@link #onReassigned} for each table ID. */
     private final Map<Long, Integer> reassigned = new HashMap<>();
 
-    /** The IDs of the tables in which a row has got another primary key, even if that has been rolled back. */
+    /** The IDs of the tables that {@link #onRenumbered} has reported, even if that has been rolled back. */
     private final Set<Long> renumbered = new HashSet<>();
 
     /** Derived from the rows. */
@@ -126,7 +126,7 @@ public final class ChangedKeys {
         String name = keyOf(table, key);
         for (Kept kept : tip.catalog().keyWatchers(table).kept()) {
             Log log = new Log(tip, kept.point(), kept.logId());
-            if (log.isOpen() && (log.last(name) != null || isAffected(tip, kept, key))) {
+            if (log.isOpen() && (log.last(name) != null || isAffected(tip, kept, key, false))) {
                 log.add(Kind.LEFT, name, "", false);
             }
         }
@@ -143,20 +143,21 @@ public final class ChangedKeys {
             Log log = new Log(tip, kept.point(), kept.logId());
             if (log.isOpen()) {
                 boolean isFollowed = log.last(from) != null;
-                if (isFollowed || log.last(name) != null || isAffected(tip, kept, key)) {
+                if (isFollowed || log.last(name) != null || isAffected(tip, kept, key, kept.hasReferences())) {
                     log.add(Kind.TAKEN, name, isFollowed ? from : "", isOfStage);
                 }
             }
         }
     }
 
-    /** Returns whether the migration has inserted or changed a row. */
-    private static boolean isAffected(DatabaseVersion tip, Kept kept, byte[] key) {
+    /** Returns whether the migration has inserted or changed a row, or if any row counts, whether it has left one. */
+    private static boolean isAffected(DatabaseVersion tip, Kept kept, byte[] key, boolean anyCounts) {
         try {
             byte[] after = row(tip.table(kept.table().afterId()), key);
             return after != null
-                    && !(kept.keepsColumns()
-                            && Arrays.equals(row(tip.table(kept.table().beforeId()), key), after));
+                    && (anyCounts
+                            || !kept.keepsColumns()
+                            || !Arrays.equals(row(tip.table(kept.table().beforeId()), key), after));
         } catch (TarnException e) {
             FileErrors.requireDamage(e); // A damaged restore point must not fail the application's writes.
             return true;
@@ -185,9 +186,9 @@ public final class ChangedKeys {
         return renumbered;
     }
 
-    /** Reports that a row is getting another primary key. */
-    public void onRenumbered(TableDef table) {
-        renumbered.add(table.id());
+    /** Reports that a unique value may pass to a row with another primary key. */
+    public void onRenumbered(long tableId) {
+        renumbered.add(tableId);
     }
 
     /** Reports that any row of a table may get another primary key. */

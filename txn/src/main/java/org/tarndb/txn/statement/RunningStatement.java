@@ -551,7 +551,7 @@ public final class RunningStatement {
             transaction.changedKeys().onTaken(tip, table, key, origin, isOfStage);
         }
         if (from != null && !table.indexes().isEmpty()) {
-            transaction.changedKeys().onRenumbered(table);
+            transaction.changedKeys().onRenumbered(table.id());
         }
         // Stages and truncations remove committed rows without a deletion in the write set.
         TableVersion committed = tip.table(table.id());
