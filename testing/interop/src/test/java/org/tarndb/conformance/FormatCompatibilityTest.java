@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.module.ModuleDescriptor;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -63,7 +65,7 @@ class FormatCompatibilityTest {
         try (Stream<Path> directories = Files.list(RELEASES)) {
             return directories
                     .filter(path -> !path.getFileName().toString().startsWith("catalog-"))
-                    .sorted()
+                    .sorted(Comparator.comparing(path -> ModuleDescriptor.Version.parse(path.getFileName().toString().replace('-', '.'))))
                     .toList();
         }
     }
