@@ -381,6 +381,31 @@ class ClusterTest {
         assertEquals("0", cluster.run(successor, "SELECT v FROM t WHERE id = 7"));
     }
 
+    @Test
+    @Tag("slow")
+    void newLeaderRejectsAmbiguousUndos() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        cluster.run(leader, """
+                CREATE TABLE p (id int PRIMARY KEY, code int UNIQUE);
+                CREATE TABLE c (id int PRIMARY KEY, code int REFERENCES p (code) INITIALLY DEFERRED);
+                CREATE TABLE a (id int); CREATE TABLE b (id int); CREATE VIEW v AS TABLE a;
+                INSERT INTO p VALUES (1, 1), (2, 2); INSERT INTO c VALUES (7, 1)""");
+        cluster.run(leader, "UPDATE p SET code = code - 1 ONLINE");
+        cluster.run(leader, "SET online_ddl = prefer");
+        cluster.run(leader, "CREATE OR REPLACE VIEW v AS TABLE b");
+        cluster.run(leader, "DELETE FROM c; INSERT INTO c VALUES (7, 1); INSERT INTO v VALUES (8)");
+        cluster.run(
+                leader, "SELECT tarn_cluster_transfer('" + cluster.followers().get(0) + "')");
+        String successor = cluster.write("INSERT INTO a VALUES (9)");
+        for (int id = 1; id <= 2; id++) {
+            String script = cluster.run(successor, "SELECT tarn_undo(" + id + ")");
+            String message = String.valueOf(assertThrows(Exception.class, () -> cluster.run(successor, script))
+                    .getMessage());
+            assertTrue(message.contains("The rows include (" + (6 + id) + ")"), message);
+            cluster.run(successor, "ROLLBACK");
+        }
+    }
+
     private static boolean hasRunWith(String text, Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file :
