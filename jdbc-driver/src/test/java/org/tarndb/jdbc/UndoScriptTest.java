@@ -86,6 +86,30 @@ class UndoScriptTest extends UndoFixture {
         assertEquals(definition, query("SHOW CREATE TABLE t"));
     }
 
+    /** The restore point of a large update names its columns, and any other write must withdraw that list. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT",
+                "UPDATE t SET a = 'x' WHERE id = 2999",
+                "DELETE FROM t WHERE id = 2999",
+                "INSERT INTO t VALUES (9999, 'x')",
+                "ALTER TABLE t ALTER b TYPE int",
+                "ALTER TABLE t DROP a; UPDATE t SET b = 0 WHERE id = 2999",
+                "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.b = 0; RETURN NEW; END';"
+                        + " CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION f(); UPDATE t SET c = 1",
+                "LOCK t; UPDATE t SET a = 'x' WHERE id = 2999",
+                "SELECT count(*) FROM t; DELETE FROM t WHERE id = 2999",
+                "TRUNCATE t"
+            })
+    void restoresWhatFollowsLargeUpdate(String further) throws SQLException {
+        run(writer, "INSERT INTO t SELECT i, 'a', 0.5, i FROM generate_series(1201, 3000) i");
+        List<String> rows = query("SELECT t::text FROM t ORDER BY id");
+        migrate("UPDATE t SET c = 0; " + further);
+        run(session, script());
+        assertEquals(rows, query("SELECT t::text FROM t ORDER BY id"));
+    }
+
     @Test
     void rejectsNewerPartition() throws SQLException {
         run(writer, "CREATE TABLE p (id int) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1)");

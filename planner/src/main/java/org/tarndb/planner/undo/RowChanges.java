@@ -67,7 +67,12 @@ final class RowChanges {
             return;
         }
         if (hasSameKey()) {
-            compare(old, migrated, cancellation);
+            List<Integer> updated = migration.point().tables().stream()
+                    .filter(table -> table.id() == before.id())
+                    .flatMap(table -> table.updatedColumns().stream())
+                    .toList();
+            compare(old, migrated, updated, cancellation);
+            assert updated.isEmpty() || !compare(old, migrated, List.of(), cancellation) : updated;
         } else if (!dropped.isEmpty() || sum(old, cancellation) != sum(migrated, cancellation)) {
             isReplaced = true;
             hasDeleted = !old.data().rows().isEmpty();
@@ -86,14 +91,22 @@ final class RowChanges {
                 });
     }
 
-    private void compare(StoredRows old, StoredRows migrated, Cancellation cancellation) {
+    /**
+     * Returns whether it has found a further kind of change.
+     *
+     * @param updated if not empty, the numbers of all columns that can differ, which lets the comparison end early
+     */
+    private boolean compare(StoredRows old, StoredRows migrated, List<Integer> updated, Cancellation cancellation) {
+        List<Object> known = List.of(hasDeleted, hasInserted, changed.size());
         // Equal keys can differ too, as in their case or scale.
         List<Pair> values = Lists.filter(
                 pairs, pair -> !before.primaryKey().contains(pair.beforeOrdinal) || !Values.isExact(pair.after.type()));
         boolean hasSameLayout = before.layout().schemaId() == after.layout().schemaId();
         List<Pair> unchanged = new ArrayList<>(values);
+        unchanged.removeIf(pair ->
+                !updated.isEmpty() && !pair.isRetyped() && !updated.contains(before.columnNumber(pair.beforeOrdinal)));
         DiffCursor<byte[]> change = migrated.changesSince(old, cancellation);
-        while (change.next()) {
+        while ((updated.isEmpty() || !unchanged.isEmpty()) && change.next()) {
             cancellation.throwIfCancelled();
             byte[] from = change.before();
             byte[] to = change.after();
@@ -107,6 +120,7 @@ final class RowChanges {
                 }
             }
         }
+        return !known.equals(List.of(hasDeleted, hasInserted, changed.size()));
     }
 
     private static boolean isSame(Pair pair, @Nullable Object old, @Nullable Object migrated) {

@@ -50,13 +50,16 @@ public record RestorePoint(
      *
      * @param changedKeys descriptions of rows that have got another key, which earlier versions stored instead of a log
      * @param keepsKeys whether the migration is known to have given no row a primary key that a row had before it
+     * @param updatedColumns the numbers of the only columns that the migration may have written, if it is known to have
+     *     only updated rows under their keys; otherwise empty
      */
     public record Table(
             @Stored(1) long id,
             @Stored(2) long beforeId,
             @Stored(3) long afterId,
             @Stored(4) List<String> changedKeys,
-            @Stored(value = 5, optional = true) boolean keepsKeys) {}
+            @Stored(value = 5, optional = true) boolean keepsKeys,
+            @Stored(value = 6, optional = true) List<Integer> updatedColumns) {}
 
     /** The form in a stored catalog. Each catalog is described by its difference from the next newer one. */
     record StoredPoint(
@@ -225,7 +228,8 @@ public record RestorePoint(
                         table.afterId,
                         Stream.concat(table.changedKeys.stream(), Stream.of(row))
                                 .toList(),
-                        table.keepsKeys)
+                        table.keepsKeys,
+                        table.updatedColumns)
                 : table);
         return new RestorePoint(migrationId, userId, loss, csn, micros, before, after, changed, parents, keyLogs);
     }

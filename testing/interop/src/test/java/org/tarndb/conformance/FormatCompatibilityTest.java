@@ -65,7 +65,8 @@ class FormatCompatibilityTest {
         try (Stream<Path> directories = Files.list(RELEASES)) {
             return directories
                     .filter(path -> !path.getFileName().toString().startsWith("catalog-"))
-                    .sorted(Comparator.comparing(path -> ModuleDescriptor.Version.parse(path.getFileName().toString().replace('-', '.'))))
+                    .sorted(Comparator.comparing(path -> ModuleDescriptor.Version.parse(
+                            path.getFileName().toString().replace('-', '.'))))
                     .toList();
         }
     }

@@ -634,12 +634,15 @@ public sealed interface CatalogChange extends Catalog.Change {
      * the table empty.
      *
      * @param writtenRows an upper bound of the number of rows that differ from the table's
+     * @param updatedColumns see {@link org.tarndb.storage.catalog.RestorePoint.Table#updatedColumns}
      */
     @Stored(45)
     record AdoptRows(
             @Stored(1) long tableId,
             @Stored(2) long shadowId,
-            @Stored(3) long writtenRows) implements CatalogChange {
+            @Stored(3) long writtenRows,
+            @Stored(value = 4, optional = true) List<Integer> updatedColumns)
+            implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog;

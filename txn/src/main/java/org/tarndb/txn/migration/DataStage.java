@@ -132,6 +132,18 @@ final class DataStage extends Stage {
     }
 
     @Override
+    List<Integer> updatedColumns() {
+        return IntStream.range(
+                        0,
+                        statement.kind() == DataStatement.Kind.UPDATE
+                                ? target.columns().size()
+                                : 0)
+                .filter(statement.assigned())
+                .mapToObj(target::columnNumber)
+                .toList();
+    }
+
+    @Override
     boolean insertsRows() {
         return inserts && !target.isPartitioned(); // Otherwise a PartitionStage inserts them.
     }

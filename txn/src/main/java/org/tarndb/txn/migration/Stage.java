@@ -76,6 +76,11 @@ abstract sealed class Stage implements DeferredStage
         return true;
     }
 
+    /** Returns the numbers of the columns that may differ from the input if the keys cannot, and otherwise none. */
+    List<Integer> updatedColumns() {
+        return List.of();
+    }
+
     /** Returns whether the result can have keys that the input lacks. */
     boolean insertsRows() {
         return false;

@@ -187,6 +187,15 @@ final class StagedTable {
         return stages.stream().mapToLong(stage -> stage.writtenRows).sum();
     }
 
+    private List<Integer> updatedColumns() {
+        return stages.stream().anyMatch(stage -> stage.updatedColumns().isEmpty())
+                ? List.of()
+                : stages.stream()
+                        .flatMap(stage -> stage.updatedColumns().stream())
+                        .distinct()
+                        .toList();
+    }
+
     /** Returns whether the result shares most of its rows or large values with the committed table. */
     private boolean mayClone(Round round) {
         if (first == null
@@ -216,7 +225,8 @@ final class StagedTable {
         }
         Changes changes = transaction.changes();
         if (shadow != null) {
-            changes = changes.with(new CatalogChange.AdoptRows(table.id(), shadow.id(), writtenRows()))
+            changes = changes.with(
+                            new CatalogChange.AdoptRows(table.id(), shadow.id(), writtenRows(), updatedColumns()))
                     .with(new CatalogChange.DropTable(shadow.id()))
                     .withWriteSet(changes.writeSet().withBase(table.id(), result));
             transaction.setChanges(withEntries(changes, result, index -> true));

@@ -111,12 +111,20 @@ public final class RestorePoints {
         for (int i = 0; i < changes.writeSet().tableCount(); i++) {
             written.add(changes.writeSet().tableId(i));
         }
+        Map<Long, List<Integer>> updated = new HashMap<>();
         for (CatalogChange change : changes.catalogChanges()) {
             if (change instanceof CatalogChange.AdoptRows
                     || change instanceof CatalogChange.CreateTable
                     || change instanceof CatalogChange.DropTable
                     || (change instanceof CatalogChange.AlterTable alter && alter.isRewrite())) {
                 written.add(change.tableId());
+                TableWrites writes = changes.writeSet().writesOf(change.tableId());
+                updated.merge(
+                        change.tableId(),
+                        change instanceof CatalogChange.AdoptRows adopt && writes.isEmpty() && !writes.isTruncated()
+                                ? adopt.updatedColumns()
+                                : List.of(),
+                        (first, second) -> List.of());
             }
         }
         Set<Long> affected = new HashSet<>(written);
@@ -162,7 +170,8 @@ public final class RestorePoints {
                     beforeId,
                     written.contains(id) ? ids.getAsLong() : beforeId,
                     List.of(),
-                    !reassigned.contains(id)));
+                    !reassigned.contains(id),
+                    updated.getOrDefault(id, List.of())));
         }
         return tables;
     }
