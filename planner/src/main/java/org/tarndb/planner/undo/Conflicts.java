@@ -66,6 +66,14 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                 ? value + " IS NOT NULL"
                 : Values.differs(
                         value, "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type), type);
+        // In the place of another column, even the default is a write unless that column had it too.
+        int namesake = rows.before.ordinalOf(table, ordinal);
+        boolean hasTakenName = namesake >= 0 && rows.before.ordinalOfSameColumn(table, ordinal) != namesake;
+        if (hasTakenName
+                ? !Objects.equals(sql, rows.before.columns().get(namesake).effectiveDefault())
+                : stays) {
+            fromDefault = "true";
+        }
         String from = current(table);
         String condition;
         Object missing = table.missingValue(ordinal);
@@ -82,8 +90,8 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
                 table,
                 from,
                 condition,
-                describe(table, column) + " would " + (stays ? "lose its name" : "be dropped")
-                        + ", but has been written since",
+                describe(table, column) + (stays ? " has taken the place of another, and" : " would be dropped, but")
+                        + " has been written since",
                 stays
                         ? "To leave these values in that column, delete the next statement, and copy them afterward."
                         : "To discard these values, delete the next statement. To keep the column, also rename it instead of dropping it.");

@@ -139,7 +139,8 @@ public final class KeyCheck implements BiConsumer<DatabaseVersion, Cancellation>
             case REUSED -> "newer rows of " + table.describe() + " may have the keys of earlier ones";
             case PARENTS -> "restored rows of " + table.describe() + " would reference other rows than before";
             case NEW -> table.describe() + " would be dropped, but has been written since";
-            case SUBSTITUTE -> table.describe() + " would lose its name or its parent, but has been written since";
+            case SUBSTITUTE ->
+                table.describe() + " has been attached or has taken the place of another, and has been written since";
             default ->
                 "the keys of " + table.describe() + " may have been changed, and such rows have been written since";
         };

@@ -116,7 +116,7 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
     }
 
     private void reject(TableDef parent, String joins, String condition) {
-        if (child.after.hasPrimaryKey() && migration().rows(child.after.id(), true) != null) {
+        if (child.after.hasPrimaryKey() && knowsOlderRows()) {
             conflicts.ofKeys(migration().after().rootOf(child.after), KeyCheck.Scope.REUSED);
         }
         conflicts.add(
@@ -153,8 +153,8 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
     /** Returns the further conditions that the undo neither restores a reference nor deletes its row. */
     private String isKept(List<Pair> columns) {
         long id = child.after.id();
-        if (migration().rows(id, true) == null) {
-            return ""; // Without the migration's rows, any reference may be newer.
+        if (!knowsOlderRows()) {
+            return ""; // Any reference may be newer.
         }
         String migrated = migration().afterItem(id);
         return (child.isReplaced
@@ -169,6 +169,11 @@ record ReferenceConflicts(Conflicts conflicts, RowChanges child, ForeignKeyDef k
                                         child.isVersion("a", child.after) + " AND "
                                                 + all(columns, pair -> isUnwritten("t", pair))))
                 + (child.hasInserted ? "\n    AND " + notExists(migrated, Conflicts.isUnwritten(child)) : "");
+    }
+
+    private boolean knowsOlderRows() {
+        return migration().rows(child.after.id(), true) != null
+                && migration().point().comparesReferences(child.before);
     }
 
     /** Returns the columns with some earlier ordinals, or none if the migration has dropped one of them. */

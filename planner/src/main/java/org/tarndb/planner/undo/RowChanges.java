@@ -72,7 +72,7 @@ final class RowChanges {
                     .flatMap(table -> table.updatedColumns().stream())
                     .toList();
             compare(old, migrated, updated, cancellation);
-            assert updated.isEmpty() || !compare(old, migrated, List.of(), cancellation) : updated;
+            assert updated.isEmpty() || isComplete(old, migrated, cancellation) : updated;
         } else if (!dropped.isEmpty() || sum(old, cancellation) != sum(migrated, cancellation)) {
             isReplaced = true;
             hasDeleted = !old.data().rows().isEmpty();
@@ -91,13 +91,14 @@ final class RowChanges {
                 });
     }
 
-    /**
-     * Returns whether it has found a further kind of change.
-     *
-     * @param updated if not empty, the numbers of all columns that can differ, which lets the comparison end early
-     */
-    private boolean compare(StoredRows old, StoredRows migrated, List<Integer> updated, Cancellation cancellation) {
-        List<Object> known = List.of(hasDeleted, hasInserted, changed.size());
+    private boolean isComplete(StoredRows old, StoredRows migrated, Cancellation cancellation) {
+        int found = changed.size();
+        compare(old, migrated, List.of(), cancellation);
+        return !hasDeleted && !hasInserted && changed.size() == found;
+    }
+
+    /** @param updated if not empty, the numbers of all columns that can differ, which lets the comparison end early */
+    private void compare(StoredRows old, StoredRows migrated, List<Integer> updated, Cancellation cancellation) {
         // Equal keys can differ too, as in their case or scale.
         List<Pair> values = Lists.filter(
                 pairs, pair -> !before.primaryKey().contains(pair.beforeOrdinal) || !Values.isExact(pair.after.type()));
@@ -120,7 +121,6 @@ final class RowChanges {
                 }
             }
         }
-        return !known.equals(List.of(hasDeleted, hasInserted, changed.size()));
     }
 
     private static boolean isSame(Pair pair, @Nullable Object old, @Nullable Object migrated) {

@@ -4,10 +4,15 @@ import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -21,33 +26,88 @@ final class SequenceUndo {
     private final Catalog before;
     private final Catalog after;
     private final Script script;
-    private final Drops drops;
 
     /** The statements that make writers wait. */
     private final List<String> lastStatements = new ArrayList<>();
 
-    SequenceUndo(UndoneMigration migration, Script script, Drops drops) {
+    private final List<String> lastDrops = new ArrayList<>();
+
+    SequenceUndo(UndoneMigration migration, Script script) {
         this.migration = migration;
         this.before = migration.before();
         this.after = migration.after();
         this.script = script;
-        this.drops = drops;
     }
 
     void addLastStatements() {
         lastStatements.forEach(
                 sql -> script.add("Moves the sequence past the values in use. Writers wait until the commit.", sql));
+        lastDrops.forEach(script::add);
     }
 
-    /** Drops a sequence last, after the earlier one with its name has moved past the values that it has issued. */
-    void dropReplacement(SequenceDef sequence, SequenceDef old) {
+    /**
+     * Returns false unless a sequence has replaced earlier ones. It is then dropped last, after these have moved past
+     * the values that it has issued.
+     */
+    boolean dropIfReplacement(SequenceDef sequence) {
+        Set<SequenceDef> replaced = new LinkedHashSet<>();
+        if (before.object(sequence.name()) instanceof SequenceDef namesake) {
+            replaced.add(namesake);
+        }
+        for (ObjectAddress column : columnsOf(sequence, after)) {
+            sequencesOf(column, before).stream()
+                    .filter(old -> sequencesOf(column, after).stream().noneMatch(kept -> kept.id() == old.id()))
+                    .forEach(replaced::add);
+        }
+        if (replaced.isEmpty() || !before.hasSchema(sequence.name().schema())) { // A new schema is dropped earlier.
+            return false;
+        }
         String name = "tarn_undo_" + sequence.id();
-        String restored = DdlGenerator.name(old);
+        if (sequence.owner() != null) {
+            script.alter(sequence, "OWNED BY NONE");
+        }
         script.alter(sequence, "RENAME TO " + quote(name));
-        lastStatements.add("SELECT setval(" + quoteLiteral(restored) + ", n.last_value) FROM "
-                + DdlGenerator.sibling(sequence, name) + " n, " + restored + " o WHERE n.is_called AND n.last_value "
-                + (old.options().increment() > 0 ? ">=" : "<=") + " o.last_value;\nDROP SEQUENCE "
-                + DdlGenerator.sibling(sequence, name));
+        String renamed = DdlGenerator.sibling(sequence, name);
+        for (SequenceDef old : replaced) {
+            lastStatements.add(movePast(old, renamed));
+        }
+        lastDrops.add("DROP SEQUENCE " + renamed);
+        return true;
+    }
+
+    /** Returns the column that owns a sequence, and those whose defaults use it. */
+    private static List<ObjectAddress> columnsOf(SequenceDef sequence, Catalog catalog) {
+        return Stream.concat(
+                        Stream.ofNullable(sequence.owner()),
+                        catalog.dependentsOf(ObjectAddress.of(sequence)).stream()
+                                .map(Dependency::dependent)
+                                .filter(user -> user.kind() == ObjectKind.DEFAULT)
+                                .map(user -> user.as(ObjectKind.COLUMN)))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the sequences that fill a column, through its default or its identity. */
+    private static List<SequenceDef> sequencesOf(ObjectAddress column, Catalog catalog) {
+        if (!catalog.contains(column) || !(catalog.object(column.id()) instanceof TableDef table)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.ofNullable(catalog.sequenceOf(table, Objects.requireNonNull(catalog.nameOf(column))))
+                                .filter(owned -> owned.isIdentityIn(catalog)),
+                        catalog.dependenciesOf(table).stream()
+                                .filter(edge -> edge.dependent().equals(column.as(ObjectKind.DEFAULT)))
+                                .map(edge -> catalog.object(edge.referenced().id()))
+                                .filter(SequenceDef.class::isInstance)
+                                .map(SequenceDef.class::cast))
+                .toList();
+    }
+
+    private static String movePast(SequenceDef old, String replacement) {
+        String restored = DdlGenerator.name(old);
+        return "SELECT setval(" + quoteLiteral(restored) + ", n.last_value) FROM " + replacement + " n, " + restored
+                + " o WHERE n.is_called AND n.last_value " + (old.options().increment() > 0 ? ">=" : "<=")
+                + " o.last_value";
     }
 
     void setPosition(SequenceDef sequence) {
@@ -81,23 +141,24 @@ final class SequenceUndo {
                 lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ") FROM " + name
                         + " WHERE last_value " + (ascends ? "<= " : ">= ") + position.value());
             }
-            ObjectAddress column = old.owner();
-            if (column != null && after.contains(column) && drawsFromAnother(column, old)) {
-                movePastColumn(old, column);
-            }
-            return;
-        }
-        if (old.isIdentityIn(before)) {
+        } else if (old.isIdentityIn(before)) {
             setPosition(old);
         }
-        ObjectAddress owner = old.owner();
-        if (owner != null
-                && position != null
-                && after.contains(owner)
-                && (position.called()
-                        || drops.hasNewSequence(
-                                after.requireTable(owner.id()), Objects.requireNonNull(after.nameOf(owner))))) {
-            movePastColumn(old, owner);
+        if (after.object(old.name()) instanceof SequenceDef namesake
+                && namesake.id() != old.id()
+                && before.object(namesake.id()) instanceof SequenceDef earlier) {
+            SequencePosition start = migration.position(earlier);
+            lastStatements.add(movePast(old, DdlGenerator.name(earlier))
+                    + (start != null && start.called() ? " AND n.last_value <> " + start.value() : ""));
+        }
+        for (ObjectAddress column : columnsOf(old, before)) {
+            List<Long> earlier = Lists.map(sequencesOf(column, before), SequenceDef::id);
+            boolean drawsFromAnother =
+                    Lists.anyMatch(sequencesOf(column, after), other -> !earlier.contains(other.id()));
+            boolean isUnfilled = !isKept && column.equals(old.owner()) && position != null && position.called();
+            if (drawsFromAnother || (isUnfilled && after.contains(column))) {
+                movePastColumn(old, column);
+            }
         }
     }
 
@@ -112,20 +173,9 @@ final class SequenceUndo {
         }
         String name = DdlGenerator.name(sequence);
         boolean ascends = sequence.options().increment() > 0;
-        String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(column))) + ")";
+        String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(column))) + ")::bigint";
         lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM "
                 + DdlGenerator.name(table) + " HAVING " + last + (ascends ? " >= " : " <= ")
                 + "(SELECT last_value FROM " + name + ")");
-    }
-
-    /** Returns whether the migration has made another sequence fill the column that owns a sequence. */
-    private boolean drawsFromAnother(ObjectAddress column, SequenceDef owned) {
-        TableDef table = after.requireTable(column.id());
-        return drops.hasNewSequence(table, Objects.requireNonNull(after.nameOf(column)))
-                || (drops.contains(column.as(ObjectKind.DEFAULT))
-                        && after.dependenciesOf(table).stream()
-                                .anyMatch(edge -> edge.dependent().equals(column.as(ObjectKind.DEFAULT))
-                                        && edge.referenced().kind() == ObjectKind.SEQUENCE
-                                        && edge.referenced().id() != owned.id()));
     }
 }

@@ -156,7 +156,7 @@ final class TableUndo {
     /** Removes the identities and the expressions that the migration has given to existing columns. */
     void dropGenerations(Script script) {
         for (Pair pair : rows.pairs) {
-            if (pair.after().isGenerated() || (pair.after().isIdentity() && !keepsIdentity(pair))) {
+            if (pair.after().isGenerated() || (hasOwnIdentity(after, pair.after()) && !keepsIdentity(pair))) {
                 script.alter(
                         after,
                         "ALTER " + quote(pair.after().name())
@@ -166,9 +166,14 @@ final class TableUndo {
     }
 
     private boolean keepsIdentity(Pair pair) {
-        return pair.before().isIdentity()
-                && pair.after().isIdentity()
+        return hasOwnIdentity(before, pair.before())
+                && hasOwnIdentity(after, pair.after())
                 && !drops.hasNewSequence(after, pair.after().name());
+    }
+
+    /** A partition gets its identities when it is attached, and loses them when it is detached. */
+    private static boolean hasOwnIdentity(TableDef table, ColumnDef column) {
+        return column.isIdentity() && table.partitionBound() == null;
     }
 
     /**
@@ -256,7 +261,7 @@ final class TableUndo {
     }
 
     private void restoreIdentities(Script script, DdlGenerator ddl) {
-        for (ColumnDef column : Lists.filter(before.columns(), ColumnDef::isIdentity)) {
+        for (ColumnDef column : Lists.filter(before.columns(), old -> hasOwnIdentity(before, old))) {
             Pair kept = rows.pairs.stream()
                     .filter(pair -> pair.before().name().equals(column.name()) && keepsIdentity(pair))
                     .findFirst()

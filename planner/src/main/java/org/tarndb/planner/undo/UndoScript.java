@@ -87,7 +87,7 @@ public final class UndoScript {
         this.substitutes = new Substitutes(before, after);
         this.drops = new Drops(
                 after, address -> !before.contains(address), id -> before.object(id) != null && !followsParent(id));
-        this.sequences = new SequenceUndo(migration, script, drops);
+        this.sequences = new SequenceUndo(migration, script);
         this.merge = new RowMerge(
                 migration,
                 script,
@@ -468,14 +468,11 @@ public final class UndoScript {
             boolean isImplied = address.kind() == ObjectKind.COLUMN
                     ? followsParent(address.id())
                     : !address.kind().isPart() && !dumped.contains(address);
-            if (selected.test(address) && !isImplied) {
-                if (after.object(address.id()) instanceof SequenceDef sequence
-                        && sequence.owner() == null
-                        && before.object(sequence.name()) instanceof SequenceDef old) {
-                    sequences.dropReplacement(sequence, old);
-                } else {
-                    script.add(drops.statement(address, laterDdl));
-                }
+            if (selected.test(address)
+                    && !isImplied
+                    && !(after.object(address.id()) instanceof SequenceDef sequence
+                            && sequences.dropIfReplacement(sequence))) {
+                script.add(drops.statement(address, laterDdl));
             }
         }
     }

@@ -242,6 +242,15 @@ class RestorePointTest {
                 keyWatchers().kept().stream().map(KeyWatchers.Kept::point).toList());
     }
 
+    @Test
+    void listsColumnsOfLargeUpdate() {
+        create();
+        run("INSERT INTO t SELECT generate_series(41, 3000)", "UPDATE t SET v = 0 ONLINE");
+        RestorePoint point =
+                Objects.requireNonNull(engine.database().migrations().restorePoint(1));
+        assertEquals(List.of(2), point.tables().get(0).updatedColumns());
+    }
+
     private KeyWatchers.OfTable keyWatchers() {
         Catalog catalog = engine.database().confirmedVersion().catalog();
         return catalog.keyWatchers(catalog.tables().iterator().next());

@@ -123,7 +123,11 @@ public record RestorePoint(
     public boolean comparesReferences(TableDef old) {
         return old.foreignKeys().stream()
                 .anyMatch(key -> !new ForeignKeyReference(old, key).existsIn(after)
-                        || tables.stream().anyMatch(table -> table.id == key.referencedTableId()));
+                        || tables.stream()
+                                .anyMatch(table -> table.id == key.referencedTableId()
+                                        && (!table.keepsKeys
+                                                || key.referencedIndexId() != ForeignKeyDef.PRIMARY_KEY
+                                                || before.requireTable(table.id).isPartitioned())));
     }
 
     /** Returns the IDs of the tables in which a key may denote different rows before and after the migration. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tables and columns that a migration has put in the place of others. An undo returns that place, and would thereby
@@ -25,18 +26,19 @@ public final class Substitutes {
     /** With the catalogs exchanged, it finds what has lost its place. Reads only the objects that they do not share. */
     public Substitutes(Catalog before, Catalog after) {
         this.before = before;
-        Set<Long> changed = new HashSet<>();
-        for (long id : after.idsNotSharedWith(before)) {
-            changed.add(id);
-            if (after.object(id) instanceof TableDef table) {
+        Set<Long> seen = new HashSet<>();
+        Deque<Long> changed = new ArrayDeque<>(after.idsNotSharedWith(before));
+        while (!changed.isEmpty()) {
+            long id = changed.remove();
+            SchemaObject later = seen.add(id) ? after.object(id) : null;
+            if (later instanceof TableDef table) {
                 after.withAncestors(table).forEach(level -> changed.add(level.id()));
             }
-        }
-        for (long id : changed) {
-            SchemaObject later = after.object(id);
             if (later != null && isWritable(later, after)) {
                 counterparts(later, before)
                         .forEach(old -> addresses.addAll(gains(old, later, ordinal -> true, before, after)));
+            } else if (later instanceof ViewDef) { // A view of it may have triggers.
+                after.usersOf(ObjectAddress.of(later)).forEach(user -> changed.add(user.id()));
             }
         }
     }
@@ -70,8 +72,10 @@ public final class Substitutes {
     }
 
     private static Stream<SchemaObject> counterparts(SchemaObject relation, Catalog other) {
+        SchemaObject namesake = other.object(relation.name());
         return Stream.concat(
-                Stream.ofNullable(other.object(relation.id())), Stream.ofNullable(other.object(relation.name())));
+                Stream.ofNullable(other.object(relation.id())),
+                Stream.ofNullable(namesake).filter(object -> object.id() != relation.id()));
     }
 
     private static boolean isWritable(SchemaObject relation, Catalog after) {
@@ -88,22 +92,26 @@ public final class Substitutes {
             SchemaObject old, SchemaObject later, IntPredicate compared, Catalog before, Catalog after) {
         Set<ObjectAddress> gains = new HashSet<>();
         Set<Long> earlier = leafIds(old, before);
-        for (long id : leafIds(later, after)) {
-            if (!earlier.contains(id)) {
-                gains.add(ObjectAddress.table(id));
-                continue;
-            }
-            TableDef oldLeaf = before.requireTable(id);
-            TableDef leaf = after.requireTable(id);
+        Set<Long> shared = leafIds(later, after);
+        shared.stream().filter(id -> !earlier.contains(id)).forEach(id -> gains.add(ObjectAddress.table(id)));
+        shared.retainAll(earlier);
+        // The columns of a partition follow those of its parent, unless it has changed itself.
+        long baseId = baseId(later, after);
+        for (long id : baseId != 0 && baseId == baseId(old, before) ? Set.of(baseId) : shared) {
+            TableDef oldTable = before.requireTable(id);
+            TableDef table = after.requireTable(id);
             for (int i = 0; i < old.columns().size(); i++) {
-                int from = ordinalIn(oldLeaf, old, i, before);
-                int namesake = later.ordinalOf(old.columns().get(i).name());
+                int from = ordinalIn(oldTable, old, i, before);
+                int namesake = later instanceof TableDef own && old instanceof TableDef other
+                        ? own.ordinalOf(other, i)
+                        : later.ordinalOf(old.columns().get(i).name());
                 // Other views refer to the columns of a view by their positions.
-                int successor = later instanceof ViewDef && later.id() == old.id() ? i : namesake;
+                int successor = later instanceof ViewDef && later.id() == old.id() ? i : -1;
                 for (int ordinal : compared.test(i) ? List.of(namesake, successor) : List.<Integer>of()) {
-                    int to = ordinalIn(leaf, later, ordinal, after);
-                    if (to >= 0 && (from < 0 || leaf.ordinalOfSameColumn(oldLeaf, from) != to)) {
-                        gains.add(ObjectAddress.column(leaf, to));
+                    int to = ordinalIn(table, later, ordinal, after);
+                    if (to >= 0 && (from < 0 || table.ordinalOfSameColumn(oldTable, from) != to)) {
+                        after.leavesOf(table)
+                                .forEach(leaf -> gains.add(ObjectAddress.column(leaf, leaf.ordinalOf(table, to))));
                     }
                 }
             }
@@ -111,15 +119,25 @@ public final class Substitutes {
         return gains;
     }
 
-    /** Returns the ordinal in a leaf that receives the writes to a column of a relation, or -1 if it is unknown. */
-    private static int ordinalIn(TableDef leaf, SchemaObject relation, int ordinal, Catalog catalog) {
+    /** Returns the ID of the table that receives the writes to a relation, or 0. */
+    private static long baseId(@Nullable SchemaObject relation, Catalog catalog) {
+        return relation instanceof ViewDef view && view.source() != null
+                ? baseId(catalog.object(view.source().relationId()), catalog)
+                : relation instanceof TableDef ? relation.id() : 0;
+    }
+
+    /** Returns the ordinal in a table that receives the writes to a column of a relation, or -1 if it is unknown. */
+    private static int ordinalIn(TableDef table, SchemaObject relation, int ordinal, Catalog catalog) {
+        if (relation.id() == table.id()) {
+            return ordinal;
+        }
         ObjectAddress column =
                 ordinal < relation.columns().size() ? ViewDef.tableColumn(relation, ordinal, catalog) : null;
         if (column == null) {
             return -1;
         }
-        TableDef table = catalog.requireTable(column.id());
-        return leaf.ordinalOf(table, table.ordinalOfNumber(column.part()));
+        TableDef base = catalog.requireTable(column.id());
+        return table.ordinalOf(base, base.ordinalOfNumber(column.part()));
     }
 
     /** Returns the tables that store a relation's rows. For a view without a source, they are all that it reads. */

@@ -91,9 +91,9 @@ public final class RestorePoints {
     }
 
     /**
-     * Selects the tables that a commit creates, drops, writes or substitutes for another, or in which it drops, retypes or replaces a column,
-     * together with the other partitions of their root. If a referenced key may pass to another row, it also selects the
-     * referencing table, so that an undo can tell the newer references.
+     * Selects the tables that a commit creates, drops, writes or substitutes for another, or in which it drops, retypes
+     * or replaces a column, together with the other partitions of their root. If a referenced key may pass to another
+     * row, it also selects both tables of the foreign key, so that an undo can tell the newer references.
      *
      * @param after the catalog after the commit
      * @param reassigned the tables in which the commit may give the primary key of one row to another
@@ -191,6 +191,7 @@ public final class RestorePoints {
                                 before.referencesTo(id).stream())
                         : Stream.empty())
                 .filter(key -> key.table().parentPart(key.key().id()) == null)
+                .distinct()
                 .toList();
     }
 
