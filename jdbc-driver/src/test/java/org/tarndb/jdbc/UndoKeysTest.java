@@ -869,6 +869,26 @@ class UndoKeysTest extends UndoFixture {
     }
 
     @Test
+    void acceptsForeignKeyThatItBuildsItself() throws SQLException {
+        run(writer, "CREATE TABLE u (id int CONSTRAINT k REFERENCES t); INSERT INTO u VALUES (1)");
+        assertUndo(
+                "M ALTER TABLE u DROP CONSTRAINT k, ADD CONSTRAINT k FOREIGN KEY (id) REFERENCES t ON DELETE CASCADE;"
+                        + " ALTER TABLE t ALTER a TYPE varchar(9)",
+                "(1)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prefer", "off"})
+    void altersTablesAfterWritingDeferredKeys(String mode) throws SQLException {
+        run(writer, """
+                CREATE TABLE u (id int PRIMARY KEY INITIALLY DEFERRED, t int REFERENCES t INITIALLY DEFERRED, v int NOT NULL);
+                INSERT INTO u VALUES (1, 1, 1), (2, 2, 2), (3, 3, 3)""");
+        migrate("ALTER TABLE u DROP v; DELETE FROM u WHERE id = 3; UPDATE u SET id = id + 1, t = 9");
+        run(session, script().replace("= prefer", "= " + mode));
+        assertEquals(List.of("(1,1,1)", "(2,2,2)", "(3,3,3)"), query("SELECT u::text FROM u ORDER BY id"));
+    }
+
+    @Test
     void ignoresManyKeyChangesOfUndoneMigration() throws SQLException {
         migrate("UPDATE t SET c = 0");
         migrate("UPDATE t SET id = -id");

@@ -91,7 +91,10 @@ final class TableUndo {
                                         .anyMatch(i -> after.columns().get(i).isGenerated()));
         boolean isDetached = after.partitionBound() != null && !Renames.staysAttached(before, after);
         for (ForeignKeyReference reference : references) {
-            if ((rows.hasDeleted || rows.hasInserted || regenerates || isDetached)
+            if ((rows.hasDeleted
+                            || rows.hasInserted
+                            || regenerates
+                            || (isDetached && reference.key().referencedTableId() != after.id()))
                     && reference.table().parentPart(reference.key().id()) == null) {
                 drops.add(ObjectAddress.of(
                         ObjectKind.CONSTRAINT,

@@ -262,6 +262,7 @@ public final class UndoScript {
                                 && !table.isPartitioned()
                                 && drops.contains(ObjectAddress.of(table))));
         if (!withRows.isEmpty()) {
+            script.add("SET CONSTRAINTS ALL IMMEDIATE"); // A pending check would keep a table from being altered.
             script.comment("Triggers do not fire for this transaction's writes. They keep firing for all others.");
             withRows.forEach(table -> script.alter(table, "DISABLE TRIGGER USER"));
         }

@@ -301,7 +301,8 @@ public record UndoneMigration(MigrationEntry entry, RestorePoint point, Database
                 Function<ForeignKeyReference, String> name =
                         key -> key.table().id() + " " + key.key().name();
                 List<String> known = Lists.map(after().referencesToRowsOf(table), name);
-                current.referencesToRowsOf(now)
+                current.referencesToRowsOf(now).stream()
+                        .filter(key -> key.key().isActive()) // The undo may be building one itself.
                         .forEach(key -> requireKnown(key.table(), known.contains(name.apply(key))));
             }
         }
