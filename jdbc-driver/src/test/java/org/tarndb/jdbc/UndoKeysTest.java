@@ -493,6 +493,7 @@ class UndoKeysTest extends UndoFixture {
     @CsvSource(delimiter = '|', textBlock = """
             CREATE TABLE p3 PARTITION OF p DEFAULT; INSERT INTO p VALUES (1) / INSERT INTO u VALUES (9, 1) | !include (9).
             CREATE TABLE p3 PARTITION OF p DEFAULT / INSERT INTO u VALUES (9, 2) | (1,2) (9,2)
+            DELETE FROM u; ALTER TABLE p DETACH PARTITION p2 | (1,2)
             """)
     void rejectsNewerReferenceToReplacedPartition(String history, String expected) throws SQLException {
         run(writer, """
@@ -635,6 +636,20 @@ class UndoKeysTest extends UndoFixture {
         run(writer, "CREATE TABLE u (id " + type + " PRIMARY KEY DEFAULT nextval('s')); INSERT INTO u DEFAULT VALUES");
         assertUndo("M " + migration + " / INSERT INTO u VALUES (" + value + "), (" + value + ")", "(1) (2) (3)");
         assertEquals(List.of("4"), query("SELECT nextval('s')"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            2024000 + nextval('s') | 1    | 3
+            nextval('s')           | 1000 | 2
+            """)
+    void movesSequenceOnlyPastValuesThatItCouldIssue(String value, int start, String next) throws SQLException {
+        run(writer, "CREATE SEQUENCE s MAXVALUE 99; CREATE TABLE u (id int DEFAULT " + value + ")");
+        run(writer, "INSERT INTO u DEFAULT VALUES");
+        migrate("CREATE SEQUENCE n START " + start + "; ALTER TABLE u ALTER id SET DEFAULT nextval('n')");
+        run(writer, "INSERT INTO u VALUES (DEFAULT), (DEFAULT)");
+        run(session, script());
+        assertEquals(List.of(next), query("SELECT nextval('s')"));
     }
 
     @ParameterizedTest

@@ -60,20 +60,22 @@ record Conflicts(UndoneMigration migration, DdlGenerator ddl, Script script) {
         String value = Values.of("t", column);
         String sql = column.effectiveDefault();
         // The proof takes a condition.
-        String fromDefault = sql == null
-                        || column.isIdentity()
-                        || !CheckProofs.dependsOnlyOnRow(table, "(" + sql + ")::text = ''")
-                ? value + " IS NOT NULL"
-                : Values.differs(
-                        value, "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type), type);
+        boolean isConstant =
+                sql != null && !column.isIdentity() && CheckProofs.dependsOnlyOnRow(table, "(" + sql + ")::text = ''");
         // In the place of another column, even the default is a write unless that column had it too.
         int namesake = rows.before.ordinalOf(table, ordinal);
-        boolean hasTakenName = namesake >= 0 && rows.before.ordinalOfSameColumn(table, ordinal) != namesake;
-        if (hasTakenName
+        boolean isAlwaysWritten = namesake >= 0 && rows.before.ordinalOfSameColumn(table, ordinal) != namesake
                 ? !Objects.equals(sql, rows.before.columns().get(namesake).effectiveDefault())
-                : stays) {
-            fromDefault = "true";
-        }
+                        || (sql != null && !isConstant)
+                : stays;
+        String fromDefault = isAlwaysWritten
+                ? "true"
+                : isConstant
+                        ? Values.differs(
+                                value,
+                                "(" + ddl.valueSource(table, withOwnDefault(column)) + ")" + Values.cast(type),
+                                type)
+                        : value + " IS NOT NULL";
         String from = current(table);
         String condition;
         Object missing = table.missingValue(ordinal);

@@ -8,10 +8,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -22,6 +24,10 @@ import org.tarndb.storage.version.SequencePosition;
 
 /** The statements that restore sequences, and keep them from issuing a value again. */
 final class SequenceUndo {
+    /** Matches a default that is a call of nextval, apart from parentheses and casts. */
+    private static final Pattern NEXT_VALUE =
+            Pattern.compile("\\(*(pg_catalog\\.)?nextval\\(+'([^']|'')*'(::[\\w.]+|\\))+", Pattern.CASE_INSENSITIVE);
+
     private final UndoneMigration migration;
     private final Catalog before;
     private final Catalog after;
@@ -54,11 +60,7 @@ final class SequenceUndo {
         if (before.object(sequence.name()) instanceof SequenceDef namesake) {
             replaced.add(namesake);
         }
-        for (ObjectAddress column : columnsOf(sequence, after)) {
-            sequencesOf(column, before).stream()
-                    .filter(old -> sequencesOf(column, after).stream().noneMatch(kept -> kept.id() == old.id()))
-                    .forEach(replaced::add);
-        }
+        columnsOf(sequence, after).forEach(column -> replaced.addAll(sequencesOnlyIn(before, after, column)));
         if (replaced.isEmpty() || !before.hasSchema(sequence.name().schema())) { // A new schema is dropped earlier.
             return false;
         }
@@ -87,6 +89,11 @@ final class SequenceUndo {
                 .toList();
     }
 
+    private static List<SequenceDef> sequencesOnlyIn(Catalog catalog, Catalog other, ObjectAddress column) {
+        List<Long> shared = Lists.map(sequencesOf(column, other), SequenceDef::id);
+        return Lists.filter(sequencesOf(column, catalog), sequence -> !shared.contains(sequence.id()));
+    }
+
     /** Returns the sequences that fill a column, through its default or its identity. */
     private static List<SequenceDef> sequencesOf(ObjectAddress column, Catalog catalog) {
         if (!catalog.contains(column) || !(catalog.object(column.id()) instanceof TableDef table)) {
@@ -107,7 +114,12 @@ final class SequenceUndo {
         String restored = DdlGenerator.name(old);
         return "SELECT setval(" + quoteLiteral(restored) + ", n.last_value) FROM " + replacement + " n, " + restored
                 + " o WHERE n.is_called AND n.last_value " + (old.options().increment() > 0 ? ">=" : "<=")
-                + " o.last_value";
+                + " o.last_value AND n.last_value" + inRange(old);
+    }
+
+    private static String inRange(SequenceDef sequence) {
+        return " BETWEEN " + sequence.options().min() + " AND "
+                + sequence.options().max();
     }
 
     void setPosition(SequenceDef sequence) {
@@ -152,9 +164,7 @@ final class SequenceUndo {
                     + (start != null && start.called() ? " AND n.last_value <> " + start.value() : ""));
         }
         for (ObjectAddress column : columnsOf(old, before)) {
-            List<Long> earlier = Lists.map(sequencesOf(column, before), SequenceDef::id);
-            boolean drawsFromAnother =
-                    Lists.anyMatch(sequencesOf(column, after), other -> !earlier.contains(other.id()));
+            boolean drawsFromAnother = !sequencesOnlyIn(after, before, column).isEmpty();
             boolean isUnfilled = !isKept && column.equals(old.owner()) && position != null && position.called();
             if (drawsFromAnother || (isUnfilled && after.contains(column))) {
                 movePastColumn(old, column);
@@ -162,20 +172,19 @@ final class SequenceUndo {
         }
     }
 
-    private void movePastColumn(SequenceDef sequence, ObjectAddress column) {
-        TableDef table = before.requireTable(column.id());
-        if (!table.columns()
-                .get(table.ordinalOfNumber(column.part()))
-                .type()
-                .kind()
-                .isNumeric()) {
+    private void movePastColumn(SequenceDef sequence, ObjectAddress address) {
+        TableDef table = before.requireTable(address.id());
+        ColumnDef column = table.columns().get(table.ordinalOfNumber(address.part()));
+        String sql = column.isIdentity() ? null : column.effectiveDefault();
+        if (!column.type().kind().isNumeric()
+                || (sql != null && !NEXT_VALUE.matcher(sql).matches())) {
             return; // Its values are not those of the sequence.
         }
         String name = DdlGenerator.name(sequence);
         boolean ascends = sequence.options().increment() > 0;
-        String last = (ascends ? "max(" : "min(") + quote(Objects.requireNonNull(before.nameOf(column))) + ")::bigint";
-        lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM "
-                + DdlGenerator.name(table) + " HAVING " + last + (ascends ? " >= " : " <= ")
+        String last = (ascends ? "max(" : "min(") + quote(column.name()) + ")::bigint";
+        lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + last + ") FROM " + DdlGenerator.name(table)
+                + " WHERE " + quote(column.name()) + inRange(sequence) + " HAVING " + last + (ascends ? " >= " : " <= ")
                 + "(SELECT last_value FROM " + name + ")");
     }
 }

@@ -29,6 +29,7 @@ import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -159,6 +160,7 @@ public final class UndoScript {
                 table.planDrops(after.referencesToRowsOf(rows.after), earlierDdl, renamedDdl);
             }
         }
+        tables.values().forEach(table -> dropEarlyReferences(table.rows.before));
         Stream.concat(
                         surplus.stream().filter(definition -> isParentFirst(definition.subject())),
                         surplus.stream().filter(definition -> !isParentFirst(definition.subject())))
@@ -179,6 +181,20 @@ public final class UndoScript {
         affected.addAll(
                 Lists.filter(List.copyOf(migration.entry().sequences().keySet()), id -> before.object(id) != null));
         affected.remove(0L);
+    }
+
+    /** Drops the foreign keys of rows that would return before the partition that has their parents. */
+    private void dropEarlyReferences(TableDef old) {
+        if (Lists.allMatch(before.withPartitions(old), part -> part.id() == old.id() || followsParent(part.id()))) {
+            return;
+        }
+        for (ForeignKeyReference key : after.referencesTo(old.id())) {
+            if (key.table().parentPart(key.key().id()) == null
+                    && Lists.anyMatch(leavesOf(key.table(), after), RowChanges::needsWrites)) {
+                drops.add(ObjectAddress.of(
+                        ObjectKind.CONSTRAINT, key.table().id(), key.key().id()));
+            }
+        }
     }
 
     /** Returns a key that is equal for equal statements about the same object. Its parts may have been created again. */
@@ -262,7 +278,7 @@ public final class UndoScript {
                                 && !table.isPartitioned()
                                 && drops.contains(ObjectAddress.of(table))));
         if (!withRows.isEmpty()) {
-            script.add("SET CONSTRAINTS ALL IMMEDIATE"); // A pending check would keep a table from being altered.
+            script.add("A deferred check would keep its table from being altered.", "SET CONSTRAINTS ALL IMMEDIATE");
             script.comment("Triggers do not fire for this transaction's writes. They keep firing for all others.");
             withRows.forEach(table -> script.alter(table, "DISABLE TRIGGER USER"));
         }
