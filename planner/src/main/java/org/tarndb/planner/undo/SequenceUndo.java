@@ -6,7 +6,6 @@ import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,11 +13,11 @@ import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.version.SequencePosition;
 
@@ -28,6 +27,10 @@ final class SequenceUndo {
     private static final Pattern NEXT_VALUE =
             Pattern.compile("\\(*(pg_catalog\\.)?nextval\\(+'([^']|'')*'(::[\\w.]+|\\))+", Pattern.CASE_INSENSITIVE);
 
+    /** A column that the migration has passed from one sequence to another. */
+    private record Takeover(ObjectAddress column, long fromId, long toId) {}
+
+    private final List<Takeover> takeovers = new ArrayList<>();
     private final UndoneMigration migration;
     private final Catalog before;
     private final Catalog after;
@@ -43,6 +46,21 @@ final class SequenceUndo {
         this.before = migration.before();
         this.after = migration.after();
         this.script = script;
+        for (TableDef old : before.tables()) {
+            for (int i = 0;
+                    after.object(old.id()) instanceof TableDef table
+                            && i < old.columns().size();
+                    i++) {
+                int ordinal = table.ordinalOfSameColumn(old, i);
+                List<Long> earlier = sequencesOf(old, i, before);
+                List<Long> later = ordinal < 0 ? earlier : sequencesOf(table, ordinal, after);
+                for (long id : Lists.filter(later, other -> !earlier.contains(other))) {
+                    for (long oldId : Lists.filter(earlier, other -> !later.contains(other))) {
+                        takeovers.add(new Takeover(ObjectAddress.column(old, i), oldId, id));
+                    }
+                }
+            }
+        }
     }
 
     void addLastStatements() {
@@ -60,7 +78,11 @@ final class SequenceUndo {
         if (before.object(sequence.name()) instanceof SequenceDef namesake) {
             replaced.add(namesake);
         }
-        columnsOf(sequence, after).forEach(column -> replaced.addAll(sequencesOnlyIn(before, after, column)));
+        for (Takeover takeover : takeovers) {
+            if (takeover.toId == sequence.id() && before.object(takeover.fromId) instanceof SequenceDef old) {
+                replaced.add(old);
+            }
+        }
         if (replaced.isEmpty() || !before.hasSchema(sequence.name().schema())) { // A new schema is dropped earlier.
             return false;
         }
@@ -77,37 +99,23 @@ final class SequenceUndo {
         return true;
     }
 
-    /** Returns the column that owns a sequence, and those whose defaults use it. */
-    private static List<ObjectAddress> columnsOf(SequenceDef sequence, Catalog catalog) {
-        return Stream.concat(
-                        Stream.ofNullable(sequence.owner()),
-                        catalog.dependentsOf(ObjectAddress.of(sequence)).stream()
-                                .map(Dependency::dependent)
-                                .filter(user -> user.kind() == ObjectKind.DEFAULT)
-                                .map(user -> user.as(ObjectKind.COLUMN)))
-                .distinct()
-                .toList();
-    }
-
-    private static List<SequenceDef> sequencesOnlyIn(Catalog catalog, Catalog other, ObjectAddress column) {
-        List<Long> shared = Lists.map(sequencesOf(column, other), SequenceDef::id);
-        return Lists.filter(sequencesOf(column, catalog), sequence -> !shared.contains(sequence.id()));
-    }
-
-    /** Returns the sequences that fill a column, through its default or its identity. */
-    private static List<SequenceDef> sequencesOf(ObjectAddress column, Catalog catalog) {
-        if (!catalog.contains(column) || !(catalog.object(column.id()) instanceof TableDef table)) {
-            return List.of();
+    /** Returns the IDs of the sequences that fill a column, through its identity, its default or that of its domain. */
+    private static List<Long> sequencesOf(TableDef table, int ordinal, Catalog catalog) {
+        ColumnDef column = table.columns().get(ordinal);
+        DomainDef domain = column.scalarDomain();
+        StoredSql sql =
+                column.expression() == null && domain != null ? domain.value().expression() : column.expression();
+        if (column.isIdentity()) {
+            return Stream.ofNullable(catalog.sequenceOf(table, column.name()))
+                    .map(SequenceDef::id)
+                    .toList();
         }
-        return Stream.concat(
-                        Stream.ofNullable(catalog.sequenceOf(table, Objects.requireNonNull(catalog.nameOf(column))))
-                                .filter(owned -> owned.isIdentityIn(catalog)),
-                        catalog.dependenciesOf(table).stream()
-                                .filter(edge -> edge.dependent().equals(column.as(ObjectKind.DEFAULT)))
-                                .map(edge -> catalog.object(edge.referenced().id()))
-                                .filter(SequenceDef.class::isInstance)
-                                .map(SequenceDef.class::cast))
-                .toList();
+        return sql == null
+                ? List.of()
+                : sql.uses().stream()
+                        .map(ObjectAddress::id)
+                        .filter(id -> catalog.object(id) instanceof SequenceDef)
+                        .toList();
     }
 
     private static String movePast(SequenceDef old, String replacement) {
@@ -136,20 +144,27 @@ final class SequenceUndo {
         SequencePosition position = migration.position(old);
         String name = DdlGenerator.name(old);
         boolean ascends = options.increment() > 0;
+        boolean isOutside = false;
         if (after.object(old.id()) instanceof SequenceDef migrated && isKept) {
+            boolean isRestarted = position != null && migrated.counterId() != old.counterId();
+            isOutside =
+                    isRestarted && (migrated.initialValue() < options.min() || migrated.initialValue() > options.max());
             if (!options.equals(migrated.options())) {
                 script.alter(
                         old,
                         "AS " + options.type() + " INCREMENT BY " + options.increment() + " MINVALUE " + options.min()
                                 + " MAXVALUE " + options.max() + " START WITH " + options.start() + " CACHE "
-                                + options.cache() + (options.cycle() ? " CYCLE" : " NO CYCLE"));
+                                + options.cache() + (options.cycle() ? " CYCLE" : " NO CYCLE")
+                                + (isOutside ? " RESTART" : ""));
             }
-            if (position != null
+            if (isOutside) {
+                setPosition(old);
+            } else if (position != null
                     && position.called()
                     && (ascends
                             ? migrated.initialValue() <= position.value()
                             : migrated.initialValue() >= position.value())
-                    && migrated.counterId() != old.counterId()) {
+                    && isRestarted) {
                 lastStatements.add("SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ") FROM " + name
                         + " WHERE last_value " + (ascends ? "<= " : ">= ") + position.value());
             }
@@ -163,13 +178,18 @@ final class SequenceUndo {
             lastStatements.add(movePast(old, DdlGenerator.name(earlier))
                     + (start != null && start.called() ? " AND n.last_value <> " + start.value() : ""));
         }
-        for (ObjectAddress column : columnsOf(old, before)) {
-            boolean drawsFromAnother = !sequencesOnlyIn(after, before, column).isEmpty();
-            boolean isUnfilled = !isKept && column.equals(old.owner()) && position != null && position.called();
-            if (drawsFromAnother || (isUnfilled && after.contains(column))) {
-                movePastColumn(old, column);
-            }
+        Set<ObjectAddress> columns = new LinkedHashSet<>();
+        takeovers.stream()
+                .filter(takeover -> takeover.fromId == old.id())
+                .forEach(takeover -> columns.add(takeover.column));
+        ObjectAddress owner = old.owner();
+        if (owner != null
+                && after.contains(owner)
+                && position != null
+                && (isOutside || (!isKept && position.called()))) {
+            columns.add(owner);
         }
+        columns.forEach(column -> movePastColumn(old, column));
     }
 
     private void movePastColumn(SequenceDef sequence, ObjectAddress address) {
@@ -178,7 +198,12 @@ final class SequenceUndo {
         String sql = column.isIdentity() ? null : column.effectiveDefault();
         if (!column.type().kind().isNumeric()
                 || (sql != null && !NEXT_VALUE.matcher(sql).matches())) {
-            return; // Its values are not those of the sequence.
+            for (Takeover takeover : takeovers) { // The column's values are not those of a sequence.
+                if (takeover.column.equals(address) && before.object(takeover.toId) instanceof SequenceDef existing) {
+                    lastStatements.add(movePast(sequence, DdlGenerator.name(existing)));
+                }
+            }
+            return;
         }
         String name = DdlGenerator.name(sequence);
         boolean ascends = sequence.options().increment() > 0;
