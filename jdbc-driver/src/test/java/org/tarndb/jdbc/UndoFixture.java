@@ -56,8 +56,12 @@ abstract class UndoFixture {
     }
 
     List<String> query(String sql) throws SQLException {
+        return query(session, sql);
+    }
+
+    static List<String> query(Connection connection, String sql) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (Statement statement = session.createStatement();
+        try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             while (rows.next()) {
                 values.add(rows.getString(1));

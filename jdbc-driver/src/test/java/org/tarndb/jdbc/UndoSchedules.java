@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -80,7 +78,7 @@ abstract class UndoSchedules {
             tryWrite();
         }
         try {
-            run(session, query(session, "SELECT tarn_undo()").get(0).replace("\nCOMMIT;", ""));
+            run(session, UndoFixture.query(session, "SELECT tarn_undo()").get(0).replace("\nCOMMIT;", ""));
             run(writer, "SET lock_timeout = 1"); // Some undos block.
             tryWrite();
             run(session, "COMMIT");
@@ -140,17 +138,6 @@ abstract class UndoSchedules {
     }
 
     List<String> query(String sql) throws SQLException {
-        return query(writer, sql);
-    }
-
-    private static List<String> query(Connection connection, String sql) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            while (rows.next()) {
-                values.add(rows.getString(1));
-            }
-        }
-        return values;
+        return UndoFixture.query(writer, sql);
     }
 }

@@ -4,8 +4,10 @@ import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +30,7 @@ final class SequenceUndo {
             Pattern.compile("\\(*(pg_catalog\\.)?nextval\\(+'([^']|'')*'(::[\\w.]+|\\))+", Pattern.CASE_INSENSITIVE);
 
     /** A column that the migration has passed from one sequence to another. */
-    private record Takeover(ObjectAddress column, long fromId, long toId) {}
+    private record Takeover(ObjectAddress column, SequenceDef from, SequenceDef to) {}
 
     private final List<Takeover> takeovers = new ArrayList<>();
     private final UndoneMigration migration;
@@ -40,6 +42,8 @@ final class SequenceUndo {
     private final List<String> lastStatements = new ArrayList<>();
 
     private final List<String> lastDrops = new ArrayList<>();
+    private final List<String> schemaMoves = new ArrayList<>();
+    private final Set<Long> setAsideIds = new HashSet<>();
 
     SequenceUndo(UndoneMigration migration, Script script) {
         this.migration = migration;
@@ -56,7 +60,8 @@ final class SequenceUndo {
                 List<Long> later = ordinal < 0 ? earlier : sequencesOf(table, ordinal, after);
                 for (long id : Lists.filter(later, other -> !earlier.contains(other))) {
                     for (long oldId : Lists.filter(earlier, other -> !later.contains(other))) {
-                        takeovers.add(new Takeover(ObjectAddress.column(old, i), oldId, id));
+                        takeovers.add(new Takeover(
+                                ObjectAddress.column(old, i), sequence(oldId, before), sequence(id, after)));
                     }
                 }
             }
@@ -70,33 +75,63 @@ final class SequenceUndo {
     }
 
     /**
-     * Returns false unless a sequence has replaced earlier ones. It is then dropped last, after these have moved past
-     * the values that it has issued.
+     * Detaches and renames each new sequence that has replaced earlier ones, so that no other statement drops it. It is
+     * dropped last, after those have moved past the values that it has issued.
      */
-    boolean dropIfReplacement(SequenceDef sequence) {
-        Set<SequenceDef> replaced = new LinkedHashSet<>();
-        if (before.object(sequence.name()) instanceof SequenceDef namesake) {
-            replaced.add(namesake);
-        }
-        for (Takeover takeover : takeovers) {
-            if (takeover.toId == sequence.id() && before.object(takeover.fromId) instanceof SequenceDef old) {
-                replaced.add(old);
+    void setReplacementsAside(Drops drops) {
+        for (SequenceDef sequence : after.objects(SequenceDef.class)) {
+            if (before.object(sequence.id()) != null || sequence.isIdentityIn(after)) {
+                continue;
+            }
+            ObjectAddress owner = sequence.owner();
+            Set<SequenceDef> replaced = new LinkedHashSet<>();
+            // A serial column that has replaced another is dropped with all its values.
+            if (before.object(sequence.name()) instanceof SequenceDef namesake
+                    && (owner == null || namesake.owner() == null || !drops.contains(owner))) {
+                replaced.add(namesake);
+            }
+            takeovers.stream()
+                    .filter(takeover -> takeover.to.id() == sequence.id())
+                    .forEach(takeover -> replaced.add(takeover.from));
+            if (!replaced.isEmpty()) {
+                setAside(sequence, List.copyOf(replaced));
             }
         }
-        if (replaced.isEmpty() || !before.hasSchema(sequence.name().schema())) { // A new schema is dropped earlier.
-            return false;
-        }
+    }
+
+    private void setAside(SequenceDef sequence, List<SequenceDef> replaced) {
+        setAsideIds.add(sequence.id());
         String name = "tarn_undo_" + sequence.id();
         if (sequence.owner() != null) {
             script.alter(sequence, "OWNED BY NONE");
         }
         script.alter(sequence, "RENAME TO " + quote(name));
-        String renamed = DdlGenerator.sibling(sequence, name);
-        for (SequenceDef old : replaced) {
-            lastStatements.add(movePast(old, renamed));
+        boolean losesSchema = !before.hasSchema(sequence.name().schema());
+        if (losesSchema) {
+            schemaMoves.add("ALTER SEQUENCE " + DdlGenerator.sibling(sequence, name) + " SET SCHEMA "
+                    + quote(replaced.get(0).name().schema()));
         }
+        String renamed = DdlGenerator.sibling(losesSchema ? replaced.get(0) : sequence, name);
+        replaced.forEach(old -> lastStatements.add(movePast(old, renamed)));
         lastDrops.add("DROP SEQUENCE " + renamed);
-        return true;
+    }
+
+    boolean isSetAside(long id) {
+        return setAsideIds.contains(id);
+    }
+
+    /** Moves the sequences that were set aside out of the schemas that the undo drops. */
+    void leaveNewSchemas() {
+        schemaMoves.forEach(script::add);
+    }
+
+    /** Returns the sequences that may repeat values, because an identity has replaced a default computed from them. */
+    List<SequenceDef> withUnknownPosition() {
+        return takeovers.stream()
+                .filter(takeover -> takeover.to.isIdentityIn(after) && !hasPlainValues(takeover.column))
+                .map(Takeover::from)
+                .distinct()
+                .toList();
     }
 
     /** Returns the IDs of the sequences that fill a column, through its identity, its default or that of its domain. */
@@ -116,6 +151,10 @@ final class SequenceUndo {
                         .map(ObjectAddress::id)
                         .filter(id -> catalog.object(id) instanceof SequenceDef)
                         .toList();
+    }
+
+    private static SequenceDef sequence(long id, Catalog catalog) {
+        return (SequenceDef) Objects.requireNonNull(catalog.object(id));
     }
 
     private static String movePast(SequenceDef old, String replacement) {
@@ -180,7 +219,7 @@ final class SequenceUndo {
         }
         Set<ObjectAddress> columns = new LinkedHashSet<>();
         takeovers.stream()
-                .filter(takeover -> takeover.fromId == old.id())
+                .filter(takeover -> takeover.from.id() == old.id())
                 .forEach(takeover -> columns.add(takeover.column));
         ObjectAddress owner = old.owner();
         if (owner != null
@@ -192,19 +231,28 @@ final class SequenceUndo {
         columns.forEach(column -> movePastColumn(old, column));
     }
 
-    private void movePastColumn(SequenceDef sequence, ObjectAddress address) {
+    /** Returns whether an earlier column holds the numbers of its sequence, and not values computed from them. */
+    private boolean hasPlainValues(ObjectAddress address) {
         TableDef table = before.requireTable(address.id());
         ColumnDef column = table.columns().get(table.ordinalOfNumber(address.part()));
         String sql = column.isIdentity() ? null : column.effectiveDefault();
-        if (!column.type().kind().isNumeric()
-                || (sql != null && !NEXT_VALUE.matcher(sql).matches())) {
-            for (Takeover takeover : takeovers) { // The column's values are not those of a sequence.
-                if (takeover.column.equals(address) && before.object(takeover.toId) instanceof SequenceDef existing) {
+        return column.type().kind().isNumeric()
+                && (sql == null || NEXT_VALUE.matcher(sql).matches());
+    }
+
+    /** Moves a sequence past a column's values or, if they are computed, past the earlier sequences that filled it. */
+    private void movePastColumn(SequenceDef sequence, ObjectAddress address) {
+        if (!hasPlainValues(address)) {
+            for (Takeover takeover : takeovers) {
+                if (takeover.column.equals(address)
+                        && before.object(takeover.to.id()) instanceof SequenceDef existing) {
                     lastStatements.add(movePast(sequence, DdlGenerator.name(existing)));
                 }
             }
             return;
         }
+        TableDef table = before.requireTable(address.id());
+        ColumnDef column = table.columns().get(table.ordinalOfNumber(address.part()));
         String name = DdlGenerator.name(sequence);
         boolean ascends = sequence.options().increment() > 0;
         String last = (ascends ? "max(" : "min(") + quote(column.name()) + ")::bigint";

@@ -296,6 +296,7 @@ public final class UndoScript {
         }
         script.addBreak();
         detach();
+        sequences.setReplacementsAside(drops);
         addDrops(isForeignKey.negate().and(address -> !isType(address)));
         List<String> lateDrops = renameTypes();
         addMissing(definition ->
@@ -305,6 +306,7 @@ public final class UndoScript {
                 .forEach(rename -> script.add(rename.sql()));
         restoreObjects(withRows);
         lateDrops.forEach(script::add);
+        sequences.leaveNewSchemas();
         surplus.stream()
                 .filter(definition ->
                         definition.kind() == Kind.CREATE && definition.subject().id() == 0)
@@ -420,6 +422,11 @@ public final class UndoScript {
                                 + table.rows.after.describe());
             }
         }
+        for (SequenceDef sequence : sequences.withUnknownPosition()) {
+            refuse(
+                    "Add a setval that moves the sequence past the values in use, and delete the next statement.",
+                    "it has replaced a default computed from " + sequence.describe() + " with an identity");
+        }
         boolean hasLargeObjects = migration.point().tableIds().stream()
                 .flatMap(id -> Stream.ofNullable(after.object(id)))
                 .anyMatch(LargeObjectTables::includes);
@@ -485,10 +492,7 @@ public final class UndoScript {
             boolean isImplied = address.kind() == ObjectKind.COLUMN
                     ? followsParent(address.id())
                     : !address.kind().isPart() && !dumped.contains(address);
-            if (selected.test(address)
-                    && !isImplied
-                    && !(after.object(address.id()) instanceof SequenceDef sequence
-                            && sequences.dropIfReplacement(sequence))) {
+            if (selected.test(address) && !isImplied && !sequences.isSetAside(address.id())) {
                 script.add(drops.statement(address, laterDdl));
             }
         }
